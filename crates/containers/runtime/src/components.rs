@@ -10,6 +10,7 @@ use base::{Duration, Instant, Str};
 use shell::Files;
 use software::server::{DefaultResponse, Server};
 
+use crate::container::Sandbox;
 use crate::node_files::{etcd_handshake, server_of, unreachable};
 use crate::program::Program;
 
@@ -125,6 +126,15 @@ fn is_boolean(program: &str, name: &str) -> Option<bool> {
         None => known.trim_end_matches('?') == name,
     };
     rows.flat_map(|(_, flags)| flags.split(' ')).find(matches).map(|known| known.ends_with('?'))
+}
+
+/// Returns the program of the component that a new container of a Pod stands for, if it does its job.
+pub(crate) fn served_by(pod: &Sandbox, image: &str, program: &Program) -> Option<&'static str> {
+    let is_serving = matches!(program, Program::Server(server) if !server.ports.is_empty());
+    if !is_serving || !pod.host_network || pod.namespace != "kube-system" {
+        return None;
+    }
+    NAMES.into_iter().chain(["kube-proxy"]).find(|name| *name == image)
 }
 
 /// Formats a line of klog, the logging library of Kubernetes. `level` is `I`, `W` or `E`.

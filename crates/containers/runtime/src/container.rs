@@ -42,6 +42,8 @@ pub use settings::Settings;
 pub struct Container {
     /// The container ID, as `containerd://…`.
     pub id: Str,
+    /// The PID of the main process, as the node sees it.
+    pub node_pid: u32,
     /// The restart count.
     pub attempt: i32,
     /// The fully qualified image name.
@@ -166,6 +168,7 @@ impl Container {
     pub fn new(set: Settings, image: Str, image_id: Str, attempt: i32, now: Instant) -> Container {
         Container {
             id: Str::new(),
+            node_pid: 0,
             attempt,
             image,
             image_id,
@@ -632,6 +635,9 @@ impl Container {
         let message =
             self.files.get(path).and_then(|node| node.text().cloned()).unwrap_or_default();
         self.exit = Some(Exit { at: now, code, reason: reason.into(), message, error: None });
+        if let Some(run) = &mut self.log.component {
+            run.ended = Some(now);
+        }
         self.process = Process::Gone;
         (self.due, self.wake, self.process_table) = (None, None, None);
         let written = written_after(&self.files, "", self.started);

@@ -84,9 +84,15 @@ impl CpuAccount {
 
     /// Returns the average usage in millicores since the last call, or since `started`.
     pub fn sample(&mut self, now: Instant, started: Instant) -> i64 {
-        let used = self.used(now);
-        let (since, before) = std::mem::replace(&mut self.sampled, (now, used));
-        (used - before).0.max(0) * 1_000 / now.since(since.max(started)).0.max(PERIOD.0)
+        let millicores = self.since_sample(now, started);
+        self.sampled = (now, self.used(now));
+        millicores
+    }
+
+    /// Returns what [`CpuAccount::sample`] would, without taking a sample.
+    pub fn since_sample(&self, now: Instant, started: Instant) -> i64 {
+        let (since, before) = self.sampled;
+        (self.used(now) - before).0.max(0) * 1_000 / now.since(since.max(started)).0.max(PERIOD.0)
     }
 
     /// Moves a sample taken at `from` to `to`, for an account that used no CPU in between.

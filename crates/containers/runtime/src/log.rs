@@ -26,6 +26,19 @@ pub struct Log {
     gone: u64,
     /// The last line, if it has no newline yet.
     open: Option<Box<(Instant, String)>>,
+    /// Set if the container stands for a component that is simulated outside of it.
+    pub component: Option<Box<ComponentRun>>,
+}
+
+/// The time in which a container stood for a component. The cluster derives the lines about its work.
+#[derive(Clone, Debug)]
+pub struct ComponentRun {
+    /// The component's program, such as `kube-scheduler`.
+    pub program: &'static str,
+    /// When the container started.
+    pub started: Instant,
+    /// When it ended, if it has.
+    pub ended: Option<Instant>,
 }
 
 /// Options for reading a log, like `PodLogOptions`.
@@ -116,6 +129,13 @@ impl Log {
                 return;
             }
         }
+    }
+
+    /// Returns a copy that also has these lines, each in the place of its time.
+    pub fn merged(&self, mut lines: Vec<(Instant, Str)>) -> Log {
+        lines.extend(self.lines.iter().cloned());
+        base::sort::by_key(&mut lines, |(at, _)| *at);
+        Log { lines: lines.into(), ..self.clone() }
     }
 
     /// Returns whether the log is empty.

@@ -1,13 +1,15 @@
 //! The state of a node that outlives its kubelet process: sandboxes, containers, images and disks.
 
 mod cpu;
+mod derived_files;
 mod disks;
 mod effects;
-mod pod_files;
 mod ports;
+mod processes;
 mod sandboxes;
 mod serve;
 mod sockets;
+mod usage;
 
 use std::sync::Arc;
 
@@ -28,11 +30,15 @@ use super::rootfs::RootFs;
 use super::streams::Streams;
 use super::tokens::Issuer;
 use crate::kernel::Kernel;
+use crate::log::ComponentRun;
 use crate::probe::Probed;
 use crate::registry::ImageRegistry;
 use disks::exchange;
 
+pub use derived_files::is_derived;
 pub use disks::{Disks, HOST};
+pub use processes::{ContainerProcess, Listener, NodeProcess, SYSTEMD_PID, Signal};
+pub use usage::{NodeUsage, system_memory};
 
 /// The allocation or release of a Pod IP address.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,6 +96,12 @@ pub struct Machine {
     host_pods: BTreeSet<Str>,
     /// The node's host filesystem and attached disks.
     disks: Disks,
+    /// The number of times that a disk was replaced.
+    disk_replacements: u64,
+    /// When the node last booted, or `None` before its first start.
+    booted: Option<Instant>,
+    /// The number of sandboxes and containers that have been given PIDs.
+    pid_reservations: u32,
     /// The kernel settings in the host filesystem that differ from the defaults.
     kernel_changes: Tree,
     /// The attached cluster disks, each with its contents at the last sync (`None` before the first
@@ -172,6 +184,9 @@ impl Machine {
             by_ip: HashMap::default(),
             host_pods: BTreeSet::new(),
             disks: BTreeMap::new(),
+            disk_replacements: 0,
+            booted: None,
+            pid_reservations: 0,
             kernel_changes: Tree::new(),
             cluster_disks: Vec::new(),
             unmounted: false,
@@ -234,9 +249,9 @@ impl Machine {
         self.pods.iter()
     }
 
-    /// Returns a number that increases whenever a sandbox or a container may have changed.
+    /// Returns a number that increases whenever a sandbox, a container or the node's files may have changed.
     pub fn pods_version(&self) -> u64 {
-        self.pods.version()
+        self.pods.version() + self.disk_replacements
     }
 
     /// Returns the sandboxes that use the host network.
@@ -274,6 +289,7 @@ impl Machine {
         now: Instant,
     ) {
         container.id = self.container_id();
+        container.node_pid = self.reserve_pids();
         container.set = share(&mut self.shared.settings, container.set);
         if let Some((name, stored)) = self.images.get_key_value(&container.image) {
             container.image = name.clone();
@@ -296,10 +312,18 @@ impl Machine {
             Program::Server(server) => Program::Server(share(&mut self.shared.servers, server)),
             other => other,
         };
+        if let Some(sandbox) = self.pods.get(uid)
+            && let Some(program) =
+                crate::components::served_by(sandbox, &container.set.image_context.name, &program)
+        {
+            let run = ComponentRun { program, started: now, ended: None };
+            container.log.component = Some(Box::new(run));
+        }
+
         self.retire_instance(uid, index);
         if let Program::Script(..) = &program {
             self.issue_tokens(uid, now);
-            self.write_pod_files(&container.set, uid, now);
+            self.write_mounted_files(&container.set, uid, now);
         }
         self.with(uid, index, now, Some(container), |container, host| {
             container.begin(&program, host);
@@ -390,7 +414,7 @@ impl Machine {
         let id = self.container(uid, index).filter(|container| container.running())?.id.clone();
         let stream = self.streams.open(uid, index, id);
         self.issue_tokens(uid, now);
-        self.update_pod_files(uid, index, now);
+        self.update_mounted_files(uid, index, now);
         self.with(uid, index, now, None, |container, host| {
             container.exec(words, stream, io, more, host);
         });
@@ -416,7 +440,7 @@ impl Machine {
         };
         let (uid, index, id) = (open.uid.clone(), open.index, open.container.clone());
         if self.container(&uid, index).is_some_and(|container| container.id == id) {
-            self.update_pod_files(&uid, index, now);
+            self.update_mounted_files(&uid, index, now);
             self.with(&uid, index, now, None, act);
         }
     }
@@ -494,7 +518,7 @@ impl Machine {
             && *at <= now
         {
             let (at, uid, index) = self.timers.pop_first().expect("a timer is due");
-            self.update_pod_files(&uid, index, at);
+            self.update_mounted_files(&uid, index, at);
             self.with(&uid, index, at, None, Container::run);
         }
     }
@@ -525,6 +549,16 @@ impl Machine {
         self.next_call - 1
     }
 
+    /// Records the time of a boot, unless the node has been running.
+    pub fn note_boot(&mut self, now: Instant) {
+        self.booted.get_or_insert(now);
+    }
+
+    /// Returns when the node booted.
+    pub fn booted(&self) -> Instant {
+        self.booted.unwrap_or(Instant::START)
+    }
+
     /// Handles power-on. Containers killed by the power loss get `now` as their exit time, because
     /// the real time is unknown.
     pub fn power_on(&mut self, now: Instant) {
@@ -549,6 +583,7 @@ impl Machine {
             self.stop_sandbox(&uid, now);
         }
         self.reset_kernel();
+        self.booted = None;
         self.timers.clear();
         self.calls.clear();
         self.outgoing.clear();

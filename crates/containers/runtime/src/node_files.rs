@@ -1,32 +1,26 @@
-//! The files that a node starts with, from `content/node/`, and the certificates among them.
+//! The files that a node starts with, from `content/node/`, and how its programs check them.
 
-use base::{Duration, Instant, Rng};
-use pki::{Certificate, Name, Terms};
+mod credentials;
+
+use base::Rng;
+use pki::Certificate;
 use shell::files::{Kind, Node, Tree};
+
+use credentials::{ETCD_CA, key_of};
+pub use credentials::{NodeIdentity, add_credentials};
 
 /// The API server's URL in the kubeconfig files on a node.
 pub const SERVER: &str = "https://172.18.0.2:6443";
 /// The container runtime's socket.
 pub const SOCKET: &str = "/run/containerd/containerd.sock";
-/// The common name of the CA that etcd trusts.
-const ETCD_CA: &str = "etcd-ca";
 
 /// Executables and sockets, which only have to exist.
 const EMPTY_FILES: [&str; 4] =
     ["usr/bin/kubelet", "usr/bin/containerd", "usr/bin/crictl", "run/containerd/containerd.sock"];
 
-/// The control plane's key pairs: the path below `/etc/kubernetes/pki`, common name and issuer.
-const KEY_PAIRS: [(&str, &str, &str); 6] = [
-    ("apiserver", "kube-apiserver", "kubernetes"),
-    ("apiserver-etcd-client", "kube-apiserver-etcd-client", ETCD_CA),
-    ("etcd/ca", ETCD_CA, ETCD_CA),
-    ("etcd/server", "control-plane", ETCD_CA),
-    ("etcd/peer", "control-plane-peer", ETCD_CA),
-    ("etcd/healthcheck-client", "kube-etcd-healthcheck-client", ETCD_CA),
-];
-
-/// Adds kubeadm's files to a node's filesystem. `values` replaces the placeholders in their text.
-pub fn add(tree: &mut Tree, is_control_plane: bool, values: &[(&str, &str)]) {
+/// Adds kubeadm's files to a node's filesystem, apart from those of [`add_credentials`]. `values`
+/// replaces the placeholders in their text.
+pub fn add(tree: &mut Tree, values: &[(&str, &str)]) {
     let mut put = |path: &str, text: &str, mode| {
         tree.insert(path.into(), Node::new(Kind::File(text.into(), 0), mode));
     };
@@ -36,51 +30,20 @@ pub fn add(tree: &mut Tree, is_control_plane: bool, values: &[(&str, &str)]) {
     }
 
     for (path, template) in assets::folder("node") {
-        let path = match path.split_once('/') {
-            Some(("all", path)) => path,
-            Some(("control-plane", path)) if is_control_plane => path,
-            _ => continue,
-        };
+        let Some(path) = path.strip_prefix("all/") else { continue };
 
-        let mut text = template.replace("{{server}}", SERVER);
+        let mut text = template.to_owned();
         for (name, value) in values {
             text = text.replace(&["{{", name, "}}"].concat(), value);
         }
         put(path, &text, 0o644);
     }
-
-    let authority = pki::authority(Instant::START, Instant::START + days(3650));
-    put("etc/kubernetes/pki/ca.crt", &pki::to_pem(&authority, pki::CERTIFICATE), 0o644);
-
-    if is_control_plane {
-        put("etc/kubernetes/pki/ca.key", &pki::authority_key(), 0o600);
-        for (path, name, issuer) in KEY_PAIRS {
-            put(&format!("etc/kubernetes/pki/{path}.crt"), &certificate(name, issuer), 0o644);
-            put(&format!("etc/kubernetes/pki/{path}.key"), &key(name), 0o600);
-        }
-    }
 }
 
-fn days(count: i64) -> Duration {
-    Duration::secs(count * 86_400)
-}
-
-fn certificate(name: &str, issuer: &str) -> String {
-    let common = |name: &str| Name::parse([format!("CN={name}").as_str()].into_iter());
-    let terms = Terms {
-        serial: &[1],
-        not_before: Instant::START,
-        not_after: Instant::START + days(if name == issuer { 3650 } else { 365 }),
-        usages: &["digital signature", "server auth", "client auth"],
-    };
-    pki::to_pem(&pki::like(common(name), common(issuer), Vec::new(), &terms), pki::CERTIFICATE)
-}
-
-/// Returns the simulated private key of the certificate with this common name.
-fn key(name: &str) -> String {
-    let mut rng = Rng::stream(0, name);
-    let bytes: Vec<u8> = (0..192).map(|_| rng.below(256) as u8).collect();
-    pki::to_pem(&bytes, "RSA PRIVATE KEY")
+/// Returns the runtime's ID of the sandbox of the Pod with this UID.
+pub fn sandbox_id(uid: &str) -> String {
+    let mut rng = Rng::stream(0, uid);
+    (0..4).map(|_| format!("{:016x}", rng.next_u64())).collect()
 }
 
 /// Checks the TLS handshake of an etcd client with these PEM files, and returns Go's error.
@@ -89,7 +52,7 @@ pub fn etcd_handshake(ca: Option<&str>, client: Option<(&str, &str)>) -> Result<
     let client = client.map(|(certificate, key)| (read(certificate), key));
     match &client {
         Some((None, _)) => return Err("tls: failed to find any PEM data in certificate input"),
-        Some((Some(certificate), text)) if key(certificate.subject.common_name()) != *text => {
+        Some((Some(certificate), text)) if key_of(&certificate.subject) != *text => {
             return Err("tls: private key does not match public key");
         }
         _ => {}

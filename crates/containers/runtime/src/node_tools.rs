@@ -4,9 +4,11 @@
 
 pub mod etcdctl;
 pub mod options;
+pub mod programs;
 
 use base::path::base_name;
 use base::{BTreeMap, Duration, Str, ToolError};
+use shell::commands::ProcessRow;
 use shell::files::join;
 use shell::report::{ErrorKind, ErrorReport};
 use shell::{Ask, Env, Files};
@@ -47,9 +49,12 @@ pub struct ToolCall {
     pub cwd: Str,
     /// The readable files that the arguments and variables name, by the path as it was given.
     /// For kubectl, also its credentials and the contents of named directories, by absolute path.
+    /// For `df`, the operands that exist, without contents.
     pub files: BTreeMap<String, Str>,
     /// The whole of stdin, if it was read.
     pub stdin: Option<String>,
+    /// The processes of the calling shell, if they run on the node but not in a container.
+    pub shell_processes: Vec<ProcessRow>,
 }
 
 /// A call from a container, which waits for the output.
@@ -88,6 +93,8 @@ pub struct ToolOutput {
     pub is_not_simulated: bool,
     /// The index of the line of `err` that is a note about a gap in the simulator.
     pub gap_note_line: Option<u8>,
+    /// A `kill` command for some of [`ToolCall::shell_processes`], which only their shell can run.
+    pub shell_kill: Vec<String>,
 }
 
 impl ToolCall {
@@ -112,10 +119,14 @@ impl ToolCall {
                 pending.extend(files.list(&path).iter().map(|name| join(&path, name)));
                 found.extend(files.node(&path).and_then(|_| read(&path)));
             }
+        } else if name == "df" {
+            let existing = args.iter().filter(|path| files.node(&join(&cwd, path)).is_some());
+            found.extend(existing.map(|path| (path.clone(), Str::new())));
         } else {
             found.extend(values.chain(env.values().map(Str::as_str)).filter_map(read));
         }
-        ToolCall { name, args, env, cwd, files: found, stdin: ask.stdin.map(String::from) }
+        let stdin = ask.stdin.map(String::from);
+        ToolCall { name, args, env, cwd, files: found, stdin, shell_processes: Vec::new() }
     }
 }
 
@@ -197,9 +208,7 @@ pub(crate) fn is_available(
     let name = base_name(&words[0]);
     let is_listed = image_context.image.clients.iter().any(|client| client == name);
     match name {
-        _ if files.root.is_some() => {
-            NAMES.contains(&name) && files.node(crate::node_files::SOCKET).is_some()
-        }
+        _ if files.root.is_some() => NAMES.contains(&name) && has_node_root(files),
         "etcdctl" | "etcdutl" => {
             is_listed && files.node("/etc/kubernetes/pki/etcd/ca.crt").is_some()
         }
@@ -215,6 +224,11 @@ pub(crate) fn is_available(
         }
         _ => name == KUBECTL,
     }
+}
+
+/// Returns whether a container's process has the node's filesystem as its root directory.
+pub(crate) fn has_node_root(files: &Files<'_>) -> bool {
+    files.root.is_some() && files.node(crate::node_files::SOCKET).is_some()
 }
 
 /// Returns whether a command takes its input from stdin.

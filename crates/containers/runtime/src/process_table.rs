@@ -18,7 +18,7 @@ use software::server::{DefaultResponse, Server, Term};
 use super::container::{Effect, Neighbor, Settings, neighbors};
 use super::guesses;
 use super::log::Log;
-use super::node_tools::{self, ContainerCall, ToolCall};
+use super::node_tools::{self, ContainerCall, ToolCall, programs};
 use super::rootfs::System;
 use super::streams::Streams;
 use crate::resolve::ImageContext;
@@ -311,6 +311,15 @@ impl shell::Host for ContainerHost<'_> {
                 .any(|candidate| candidate.names.iter().any(|candidate| candidate == name))
     }
 
+    fn answers_for_machine(&self, words: &[String], files: &Files<'_>) -> bool {
+        // Sockets belong to the network namespace, which `chroot` doesn't change.
+        if programs::lists_sockets(words) {
+            return self.pod_cidr.is_none() && !self.set.name.is_empty();
+        }
+        node_tools::has_node_root(files)
+            && (programs::describes_node(words) || programs::refusal_after_chroot(words).is_some())
+    }
+
     fn shadows_tool(&self, path: &str, folder: &str, files: &Files<'_>) -> bool {
         let context = self.image_context;
         files.root.is_none()
@@ -385,6 +394,10 @@ impl shell::Host for ContainerHost<'_> {
 
     fn command(&mut self, ask: &Ask<'_>, files: &mut Files<'_>) -> Option<ProgramAction> {
         let name = base::path::base_name(&ask.words[0]);
+        if self.answers_for_machine(ask.words, files) {
+            let refusal = programs::refusal_after_chroot(ask.words);
+            return Some(refusal.unwrap_or_else(|| self.call_node(ask, files)));
+        }
         if node_tools::is_available(ask.words, self.image_context, &ask.process.cwd, files) {
             if let Some(action) = node_tools::etcdctl::prepare(ask) {
                 return Some(action);

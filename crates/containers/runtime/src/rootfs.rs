@@ -17,6 +17,10 @@ use crate::container::neighbors::Neighbor;
 use crate::kernel::{self, Kernel};
 use crate::resolve::ImageContext;
 
+/// The contents of `/proc/version`.
+pub(crate) const KERNEL_VERSION: &str =
+    "Linux version 6.1.0-generic (gcc 12.2.0) #1 SMP PREEMPT_DYNAMIC\n";
+
 /// The base OS of an image.
 #[derive(Debug, PartialEq)]
 pub struct System {
@@ -255,9 +259,7 @@ impl<'a> RootFs<'a> {
             "/proc/meminfo" => memory_info(memory),
             "/proc/uptime" => format!("{uptime}.00 {uptime}.00\n"),
             "/proc/loadavg" => "0.08 0.03 0.01 1/210 12\n".into(),
-            "/proc/version" => {
-                "Linux version 6.1.0-generic (gcc 12.2.0) #1 SMP PREEMPT_DYNAMIC\n".into()
-            }
+            "/proc/version" => KERNEL_VERSION.into(),
             "/proc/mounts" | "/etc/mtab" => self.mount_table(),
             "/proc/net/listening" => self.listening.into(),
             _ => {
@@ -285,7 +287,7 @@ impl<'a> RootFs<'a> {
 }
 
 /// Generates `/proc/cpuinfo` for a node with this many millicores.
-fn cpu_info(millicores: i64) -> String {
+pub(crate) fn cpu_info(millicores: i64) -> String {
     let count = (millicores + 999) / 1_000;
     let processor = |index| {
         format!("processor\t: {index}\nmodel name\t: Virtual CPU\ncpu MHz\t\t: 2400.000\n\n")
@@ -413,6 +415,10 @@ impl Below for RootFs<'_> {
 
     fn process_root(&self, path: &str) -> Option<ProcessRoot> {
         self.root_of(path)
+    }
+
+    fn is_derived(&self, key: &str) -> bool {
+        crate::machine::is_derived(key)
     }
 
     fn is_privileged(&self) -> bool {

@@ -167,7 +167,7 @@ fn flags(
 }
 
 /// Encodes text as Base64, like `base64 -w0`.
-fn encoded(text: &str) -> String {
+pub fn encoded(text: &str) -> String {
     let read = |_: &str| Some(text.to_string());
     tools::run("base64", &["-w", "0"], &read)
         .map(|done| done.out.trim_end().to_string())

@@ -14,6 +14,7 @@ use api::core::v1::Pod;
 use api::time::Civil;
 use base::{BTreeSet, Instant, Str, lit};
 use network::HttpResponse;
+use runtime::machine::NodeUsage;
 use shell::files::{Kind, below, clean};
 
 use crate::kubelet::Kubelet;
@@ -135,8 +136,7 @@ impl Kubelet {
         let mut node = usage.json(name, self.agent.started, now);
         node.entry("memory").set("availableBytes", self.config.memory.value() - usage.memory);
 
-        let capacity = self.config.ephemeral_storage.value();
-        let free = capacity.min(self.machine.free as i64);
+        let NodeUsage { disk_bytes: capacity, disk_bytes_free: free, .. } = self.usage(now);
         let disk =
             [("availableBytes", free), ("capacityBytes", capacity), ("usedBytes", capacity - free)];
         node.set("fs", object(disk.map(|(name, bytes)| (name, bytes.into()))));

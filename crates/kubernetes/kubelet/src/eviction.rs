@@ -12,6 +12,8 @@ use api::core::v1::{Pod, PodSpec};
 use api::qos;
 use api::{Map, Quantity};
 use base::{Duration, Instant, Str};
+use runtime::Sandbox;
+use runtime::machine::NodeUsage;
 use shell::files::size;
 
 use crate::evidence::container_field;
@@ -59,6 +61,7 @@ pub(crate) struct TotalUsage {
     /// The versions of the Pod workers and of the runtime's sandboxes that were measured.
     versions: (u64, u64),
     memory: i64,
+    /// Includes the files that were written on the node itself.
     disk: i64,
 }
 
@@ -72,6 +75,16 @@ struct PodUsage {
 }
 
 impl PodUsage {
+    fn measure(uid: &Str, sandbox: &Sandbox) -> PodUsage {
+        let running = sandbox.slots.iter().enumerate().filter_map(|(index, slot)| {
+            let container = slot.current.as_deref().filter(|container| container.running())?;
+            let disk = container.layer_bytes() + container.log.size();
+            Some((index, container.memory_used(), disk as i64))
+        });
+        let volumes = empty_dir_volumes(sandbox).map(|(_, _, size)| size);
+        PodUsage { uid: uid.clone(), containers: running.collect(), volumes: volumes.sum() }
+    }
+
     fn of_container(&self, index: usize, starved: PressureResource) -> i64 {
         let usage = self.containers.iter().find(|(other, ..)| *other == index);
         usage.map_or(0, |(_, memory, disk)| match starved {
@@ -117,10 +130,7 @@ impl Kubelet {
             self.agent.usage.filter(|usage| usage.versions == versions).unwrap_or_else(|| {
                 let usages = measured.insert(self.measure_pods());
                 self.enforce_storage_limits(usages);
-                let sum = |starved| usages.iter().map(|usage| usage.of(starved)).sum::<i64>();
-                let memory = sum(PressureResource::Memory);
-                let disk = sum(PressureResource::Disk);
-                TotalUsage { versions, memory, disk }
+                self.total_usage(usages, versions)
             });
         self.agent.usage = Some(total);
 
@@ -155,6 +165,32 @@ impl Kubelet {
         }
     }
 
+    /// Measures the node as an eviction check would now. This needs no running kubelet.
+    pub fn usage(&self, now: Instant) -> NodeUsage {
+        let total = self.total_usage(&self.measure_pods(), (0, 0));
+        let memory_bytes = self.config.memory.value();
+        NodeUsage {
+            millicores: self.config.cpu.milli_value(),
+            millicores_used: self.machine.cpu_used(now),
+            memory_bytes,
+            memory_bytes_used: self.machine.memory_used(memory_bytes),
+            disk_bytes: self.config.ephemeral_storage.value(),
+            disk_bytes_free: self.disk_available(total).max(0),
+            booted: self.machine.booted(),
+        }
+    }
+
+    /// Returns the bytes of the disk that the system leaves for images, Pods and other files.
+    pub fn usable_disk(&self) -> i64 {
+        self.config.ephemeral_storage.value() / 100 * (100 - DISK_SYSTEM)
+    }
+
+    fn total_usage(&self, usages: &[PodUsage], versions: (u64, u64)) -> TotalUsage {
+        let sum = |starved| usages.iter().map(|usage| usage.of(starved)).sum::<i64>();
+        let disk = sum(PressureResource::Disk).saturating_add(self.machine.written_bytes());
+        TotalUsage { versions, memory: sum(PressureResource::Memory), disk }
+    }
+
     /// Returns whether eviction checks have no effect until a Pod or an image changes.
     pub(crate) fn has_steady_headroom(&self) -> bool {
         let versions = (self.agent.workers.version(), self.machine.pods_version());
@@ -175,11 +211,12 @@ impl Kubelet {
 
     fn disk_available(&self, total: TotalUsage) -> i64 {
         let images = self.machine.images.values().map(|image| image.size).sum::<i64>();
-        self.config.ephemeral_storage.value() / 100 * (100 - DISK_SYSTEM) - images - total.disk
+        self.usable_disk() - images - total.disk
     }
 
     fn measure_pods(&self) -> Vec<PodUsage> {
-        self.agent.workers.iter().filter_map(|(uid, worker)| self.usage_of(uid, worker)).collect()
+        let running = self.machine.pods().filter(|(_, sandbox)| sandbox.ready);
+        running.map(|(uid, sandbox)| PodUsage::measure(uid, sandbox)).collect()
     }
 
     /// Records a SystemOOM Event if a container was killed at `at` because the node itself, not
@@ -195,32 +232,17 @@ impl Kubelet {
         if let Some(victim) = victim {
             let name =
                 base::path::base_name(victim.set.title.split(' ').next().unwrap_or_default());
-            let pid = 2_000 + base::fnv::fnv64a(victim.id.as_bytes()) % 30_000;
+            let pid = victim.node_pid;
             let text = format!("System OOM encountered, victim process: {name}, pid: {pid}");
             self.node_event_of("Warning", "SystemOOM", text);
         }
     }
 
-    fn usage_of(&self, uid: &Str, worker: &Worker) -> Option<PodUsage> {
-        let sandbox = self.machine.pod(uid).filter(|_| worker.stage == Stage::Syncing)?;
-        let running = sandbox.slots.iter().enumerate().filter_map(|(index, slot)| {
-            let container = slot.current.as_deref().filter(|container| container.running())?;
-            // The writable layer starts with the files of a built image, which aren't the container's.
-            let built = container.set.image_context.image.built.as_ref();
-            let image_bytes = built.map_or(0, |built| size(&built.files));
-            let disk = size(&container.files).saturating_sub(image_bytes) as i64;
-            Some((index, container.memory_used(), disk + container.log.size() as i64))
-        });
-        let containers = running.collect();
-        let volumes =
-            empty_dir_volumes(&worker.pod.spec, &sandbox.volumes).map(|(_, _, size)| size);
-        Some(PodUsage { uid: uid.clone(), containers, volumes: volumes.sum() })
-    }
-
     /// Evicts Pods that exceed their ephemeral storage limits.
     fn enforce_storage_limits(&mut self, usages: &[PodUsage]) {
         for usage in usages {
-            let Some(worker) = self.agent.workers.get(&usage.uid) else { continue };
+            let worker = self.agent.workers.get(&usage.uid);
+            let Some(worker) = worker.filter(|it| it.stage == Stage::Syncing) else { continue };
             if let Some((field, why)) = self.storage_limit_error(usage, worker) {
                 self.record_eviction(&usage.uid, &field, &why);
                 self.evict(&usage.uid, why);
@@ -231,8 +253,7 @@ impl Kubelet {
     /// Returns the field of a storage limit that a Pod exceeds, and the message.
     fn storage_limit_error(&self, usage: &PodUsage, worker: &Worker) -> Option<(String, String)> {
         let spec = &worker.pod.spec;
-        let volumes = self.machine.pod(&usage.uid).map_or(&[][..], |sandbox| &sandbox.volumes);
-        for (name, limit, used) in empty_dir_volumes(spec, volumes) {
+        for (name, limit, used) in empty_dir_volumes(self.machine.pod(&usage.uid)?) {
             if let Some(limit) = limit.filter(|limit| used > limit.value()) {
                 let name = &**name;
                 let why =
@@ -377,14 +398,11 @@ fn requested(spec: &PodSpec, resource: &str) -> i64 {
 }
 
 /// Returns the name, size limit and usage of each disk-backed `emptyDir` volume.
-fn empty_dir_volumes<'a>(
-    spec: &'a PodSpec,
-    volumes: &'a [std::sync::Arc<shell::files::Tree>],
-) -> impl Iterator<Item = (&'a Str, Option<&'a Quantity>, i64)> {
-    spec.volumes.iter().zip(volumes).filter_map(|(spec, tree)| {
-        let empty_dir = spec.empty_dir.as_deref()?;
+fn empty_dir_volumes(sandbox: &Sandbox) -> impl Iterator<Item = (&Str, Option<&Quantity>, i64)> {
+    sandbox.empty_dirs().map(|(spec, tree)| {
+        let limit = spec.empty_dir.as_ref().and_then(|empty_dir| empty_dir.size_limit.as_ref());
         // An empty volume contains only its root directory.
         let used = if tree.len() > 1 { size(tree) as i64 } else { 0 };
-        (empty_dir.medium != "Memory").then_some((&spec.name, empty_dir.size_limit.as_ref(), used))
+        (&spec.name, limit, used)
     })
 }

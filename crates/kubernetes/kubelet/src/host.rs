@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use base::Instant;
-use network::ResolvConf;
+use network::{IpAddr, ResolvConf};
 use runtime::node_tools::{ContainerCall, ToolOutput};
 use runtime::{Machine, node_files, rootfs};
 use shell::files::{Node, Tree};
@@ -59,6 +59,24 @@ impl Edits {
 
 /// Returns the filesystem that a node starts with.
 pub(crate) fn initial_files(config: &NodeConfig) -> Tree {
+    // Cluster DNS has the tenth address of the Service range, and the API server the first.
+    let service_ip = match config.cluster_dns.first() {
+        Some(IpAddr::V4(dns)) => IpAddr::V4(dns.to_bits().saturating_sub(9).into()),
+        _ => config.internal_ip,
+    };
+    let identity = node_files::NodeIdentity {
+        name: &config.name,
+        ip: config.internal_ip,
+        service_ip,
+        is_control_plane: config.labels.contains_key("node-role.kubernetes.io/control-plane"),
+    };
+
+    let mut tree = files_without_credentials(config);
+    node_files::add_credentials(&mut tree, &identity);
+    tree
+}
+
+fn files_without_credentials(config: &NodeConfig) -> Tree {
     let mut tree = rootfs::node_files(&crate::node::machine_id(&config.name));
     let dns = config.cluster_dns.first().map(ToString::to_string).unwrap_or_default();
     let pods = config.pods.to_string();
@@ -66,20 +84,20 @@ pub(crate) fn initial_files(config: &NodeConfig) -> Tree {
     let values = [
         ("name", &*config.name),
         ("ip", &ip),
+        ("os", &config.os_image),
         ("dns", &dns),
         ("domain", &config.cluster_domain),
         ("pods", &pods),
     ];
-    let is_control_plane = config.labels.contains_key("node-role.kubernetes.io/control-plane");
-    node_files::add(&mut tree, is_control_plane, &values);
+    node_files::add(&mut tree, &values);
     tree.insert(RESOLV_CONF.into(), Node::file(Kubelet::node_resolver().to_string()));
     tree
 }
 
 impl Kubelet {
-    /// Returns a new copy of the files that the node started with.
+    /// Returns a new copy of the files that the node started with, apart from its credentials.
     pub fn original_files(&self) -> Tree {
-        initial_files(&self.config)
+        files_without_credentials(&self.config)
     }
 
     /// Returns the edited files of the node that nothing reads.
@@ -93,7 +111,7 @@ impl Kubelet {
     /// Returns the node's filesystem.
     pub fn host_files(&self) -> Arc<Tree> {
         self.machine.disk(HOST).cloned().unwrap_or_else(|| {
-            let mut tree = self.original_files();
+            let mut tree = initial_files(&self.config);
             tree.extend(self.machine.kernel_changes().clone());
             Arc::new(tree)
         })

@@ -503,6 +503,7 @@ impl Component for Kubelet {
             if std::mem::take(&mut self.is_off) {
                 self.machine.power_on(now);
             }
+            self.machine.note_boot(now);
             self.machine.ended.clear();
             self.start();
             self.sync_manifests();

@@ -6,6 +6,7 @@ use api::object::Key;
 
 use crate::kubelet::Kubelet;
 use runtime::LogOptions;
+use runtime::log::Log;
 
 impl Kubelet {
     /// Returns a container's log as `kubectl logs` prints it, or an error message.
@@ -16,6 +17,17 @@ impl Kubelet {
         container: &str,
         options: &LogOptions,
     ) -> Result<String, String> {
+        Ok(self.log(namespace, pod, container, options)?.text(options))
+    }
+
+    /// Returns the log of the container instance that the options select, or an error message.
+    pub fn log(
+        &self,
+        namespace: &str,
+        pod: &str,
+        container: &str,
+        options: &LogOptions,
+    ) -> Result<&Log, String> {
         let key = Key::new(namespace, pod);
         let worker = self.agent.uids.get(&key).and_then(|uid| self.agent.workers.get(uid));
         let Some(worker) = worker else { return Err(format!("pod {pod:?} not found")) };
@@ -30,14 +42,14 @@ impl Kubelet {
         if options.previous {
             let previous = slot.and_then(|slot| slot.previous.as_deref());
             return match previous {
-                Some(previous) => Ok(previous.log.text(options)),
+                Some(previous) => Ok(&previous.log),
                 None => Err(format!("previous terminated {subject} not found")),
             };
         }
 
         let record = &worker.containers[index];
         match slot.and_then(|slot| slot.current.as_deref()) {
-            Some(container) => Ok(container.log.text(options)),
+            Some(container) => Ok(&container.log),
             None => {
                 let why = match record.waiting.as_deref() {
                     Some((reason, _)) if reason == "ErrImagePull" => {

@@ -32,15 +32,10 @@ pub struct ContainerStats {
     pub memory: i64,
 }
 
-/// The CPU usage of an idle process, in millicores.
-const IDLE_PER_MILLE: i64 = 1;
-
 /// The base CPU usage of the OS, runtime and kubelet, in nanocores.
 const SYSTEM: i64 = 35_000_000;
 /// The additional system CPU usage per Pod, in nanocores.
 const EACH_POD: i64 = 400_000;
-/// The system uses the node's memory divided by this number.
-const SYSTEM_MEMORY: i64 = 24;
 
 impl Kubelet {
     /// Returns the node's system overhead, excluding containers.
@@ -75,7 +70,7 @@ impl Kubelet {
 
     /// Returns the system's memory usage in bytes.
     pub(crate) fn system_memory(&self) -> i64 {
-        self.config.memory.value() / SYSTEM_MEMORY
+        runtime::machine::system_memory(self.config.memory.value())
     }
 
     /// Returns the usage of each running container up to `now`, ordered by Pod UID.
@@ -90,17 +85,14 @@ impl Kubelet {
 
                 let spec = worker.spec(index);
                 let limit = container.set.cpu;
-                let rate = (container.load() + IDLE_PER_MILLE).min(limit);
-                let steady =
-                    Duration(now.since(container.started).0 * rate / 1_000) - container.denied(now);
-                let rate = rate.min(self.machine.cpu_share(&container.set));
+                let rate = container.steady_rate().min(self.machine.cpu_share(&container.set));
 
                 out.push(ContainerStats {
                     namespace: worker.pod.metadata.namespace.clone(),
                     pod: worker.pod.metadata.name.clone(),
                     container: spec.name.clone(),
                     started: container.started,
-                    cpu: container.used(now) + steady,
+                    cpu: container.cpu_time(now),
                     rate,
                     limit,
                     memory: container.memory_used(),

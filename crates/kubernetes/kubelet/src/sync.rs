@@ -342,6 +342,7 @@ impl Kubelet {
             ready: false,
             created: self.now,
             attempt: 0,
+            shim_pid: 0,
             volumes,
             disks,
             tokens: None,

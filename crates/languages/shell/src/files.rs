@@ -91,6 +91,11 @@ pub trait Below {
     fn process_root(&self, _path: &str) -> Option<ProcessRoot> {
         None
     }
+    /// Returns whether the host derives the file with this key below [`Files::root`], so that a change
+    /// would have no effect.
+    fn is_derived(&self, _key: &str) -> bool {
+        false
+    }
     /// Returns whether files may be large, and an append beyond the limit fails instead of dropping old lines.
     fn keeps_whole_files(&self) -> bool {
         false
@@ -244,6 +249,8 @@ pub const WITHHELD: Why = "Only this file's name was shared, not its contents. \
 pub const NOT_DOWNLOADED: Why = "The file hasn't been downloaded. Run `cat` on it and try again";
 /// The message for `EROFS`.
 pub const READ_ONLY: Why = "Read-only file system";
+/// The message for changing a file that [is derived](Below::is_derived).
+const DERIVED: Why = "Changing this file isn't simulated on a node";
 const FULL: Why = "No space left on device";
 const IS_DIR: Why = "Is a directory";
 const NOT_DIR: Why = "Not a directory";
@@ -369,7 +376,9 @@ impl<'a> Files<'a> {
     fn written(&self, path: &str) -> Option<Node> {
         match self.mounted(path) {
             // A process is still itself after `chroot`.
-            Some(_) if path == "/proc/self/status" => self.below.node(path),
+            Some(_) if matches!(path, "/proc/self/status" | "/proc/net/listening") => {
+                self.below.node(path)
+            }
             Some((mount, inner)) => self.volumes.get(mount.volume)?.get(inner.as_str()).cloned(),
             None => {
                 self.below.observe(Access::Lookup(path));

@@ -356,6 +356,9 @@ impl Processes {
         process.uid = world.files.user.uid;
         world.files.umask = process.umask;
         world.files.root.clone_from(&process.root);
+        if process.root.is_some() {
+            world.host.prepare_root(&mut world.files);
+        }
 
         for _ in 0..SLICE {
             if self.list[at].wait != Wait::Ready || *budget == 0 || self.full {

@@ -176,12 +176,11 @@ impl Cluster {
         };
 
         let now = self.now;
-        match &mut self.processes[pid].body {
+        match &self.processes[pid].body {
             Body::Kubelet(kubelet) if forward.what == "log" => {
                 let (container, options) = LogOptions::read(&forward.query, now);
-                match kubelet.logs(&forward.pod.namespace, &forward.pod.name, &container, &options)
-                {
-                    Ok(text) => plain(200, text),
+                match kubelet.log(&forward.pod.namespace, &forward.pod.name, &container, &options) {
+                    Ok(log) => plain(200, self.log_text(log, &options)),
                     // The API server wraps the kubelet's error in a `Status`.
                     Err(error) => {
                         let status = api::wire::failure(400, "BadRequest", error);

@@ -8,6 +8,7 @@ mod apply_error;
 mod boot;
 mod cloud;
 pub mod command;
+mod component_logs;
 pub mod config;
 mod containers;
 mod control_plane;
@@ -218,10 +219,10 @@ impl Cluster {
     /// Returns the last lines of a container's log, or of the previous instance's log if the
     /// current one is empty.
     pub fn log_tail(&self, pod: &api::Key, container: &str, lines: usize) -> Option<String> {
-        self.log_tail_since(pod, container, lines, None)
+        self.find_log_tail(pod, container, lines, &|log, options| self.log_text(log, options))
     }
 
-    /// Like [`Cluster::log_tail`], without the lines that were written before `since`.
+    /// Like [`Cluster::log_tail`], with only the lines that the container itself has written since a time.
     pub fn log_tail_since(
         &self,
         pod: &api::Key,
@@ -229,13 +230,24 @@ impl Cluster {
         lines: usize,
         since: Option<Instant>,
     ) -> Option<String> {
+        self.find_log_tail(pod, container, lines, &|log, options| {
+            log.text(&LogOptions { since, ..options.clone() })
+        })
+    }
+
+    fn find_log_tail(
+        &self,
+        pod: &api::Key,
+        container: &str,
+        lines: usize,
+        read: &dyn Fn(&runtime::log::Log, &LogOptions) -> String,
+    ) -> Option<String> {
         let object = self.server.get(Pod::INFO, &pod.namespace, &pod.name)?;
         let kubelet = self.kubelet(&object.get::<Pod>()?.spec.node_name)?;
         [false, true].into_iter().find_map(|previous| {
-            let options =
-                LogOptions { tail: Some(lines), since, previous, ..LogOptions::default() };
-            let text = kubelet.logs(&pod.namespace, &pod.name, container, &options).ok();
-            text.filter(|text| !text.is_empty())
+            let options = LogOptions { tail: Some(lines), previous, ..LogOptions::default() };
+            let log = kubelet.log(&pod.namespace, &pod.name, container, &options).ok()?;
+            Some(read(log, &options)).filter(|text| !text.is_empty())
         })
     }
 

@@ -1,8 +1,9 @@
-//! Work on a node: its systemd services, and the tools that its containers call.
+//! Work on a node: its systemd services, its processes, and the tools that its containers call.
 
 mod journal;
 mod kubelet_config;
 mod pod_kubectl;
+mod processes;
 mod systemd;
 
 use base::Duration;
@@ -14,6 +15,7 @@ use crate::engine::Event;
 use crate::{Body, Cluster, Pid};
 
 pub(crate) use pod_kubectl::PodKubectl;
+pub(crate) use processes::KUBELET_HEALTH_PORT;
 pub(crate) use systemd::Services;
 
 /// How long a tool takes to answer a container.

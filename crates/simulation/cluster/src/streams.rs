@@ -9,6 +9,7 @@ use apiserver::http::{HttpAnswer, HttpRequest, Response};
 use base::{BTreeMap, Str, bytes};
 use client::{Input, Outbox};
 
+use crate::component_logs::FollowedLog;
 use crate::edge::{plain, refused};
 use crate::effects::WatchedStream;
 use crate::local_changes::PodContents;
@@ -19,6 +20,8 @@ use crate::{Body, Cluster, Command};
 
 /// The maximum number of open streams. The oldest one is dropped beyond that.
 const STREAMS_MAX: usize = 1_000;
+/// The channel of a command's output, and of a log.
+const STDOUT_CHANNEL: u8 = 1;
 /// The channel of the final `v1.Status`.
 const STATUS_CHANNEL: u8 = 3;
 
@@ -29,6 +32,8 @@ pub type StreamId = u32;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Streams {
     open: BTreeMap<StreamId, OpenStream>,
+    /// The streams that follow a component's log.
+    component_logs: BTreeMap<StreamId, FollowedLog>,
     last: StreamId,
 }
 
@@ -156,7 +161,17 @@ impl Cluster {
     /// Drains a stream's output. As in `v5.channel.k8s.io`, channel 1 is stdout, 2 is stderr, and 3
     /// is the final `v1.Status` as JSON.
     pub fn take_stream(&mut self, id: StreamId) -> Vec<(u8, Vec<u8>)> {
-        let output = self.streams.take_output(id, &mut self.processes);
+        let mut output = self.streams.take_output(id, &mut self.processes);
+        if let Some(mut followed) = self.streams.component_logs.remove(&id) {
+            let text = self.read_followed_log(&mut followed);
+            if !text.is_empty() {
+                output.insert(0, (STDOUT_CHANNEL, text.into_bytes()));
+            }
+            if self.streams.is_open(id) {
+                self.streams.component_logs.insert(id, followed);
+            }
+        }
+
         // A shell prints its prompt after each command, so an idle one needs no check.
         if !output.is_empty() {
             self.check_stream_effect(id);
@@ -223,6 +238,9 @@ impl Cluster {
 
         let epoch = self.processes[pid].epoch;
         let id = self.streams.insert(OpenStream { kubelet: pid, epoch, session });
+        if let Some(followed) = self.follow_component_log(&forward) {
+            self.streams.component_logs.insert(id, followed);
+        }
         if let Some(before) = before {
             let stream = WatchedStream { command, node: forward.node, pod: forward.pod, before };
             self.inputs.effects.watch(id, stream);
@@ -248,6 +266,7 @@ impl Cluster {
             self.at_node(pid, |kubelet| kubelet.close(now, session));
         }
         self.streams.open.remove(&id);
+        self.streams.component_logs.remove(&id);
         self.check_stream_effect(id);
     }
 

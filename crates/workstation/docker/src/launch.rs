@@ -149,6 +149,7 @@ impl Launch {
             ready: true,
             created: now,
             attempt: 0,
+            shim_pid: 0,
             volumes: self.volumes.clone(),
             disks: self.disks.clone(),
             tokens: None,

@@ -38,6 +38,8 @@ pub struct ChartRepository {
 pub struct Port {
     /// The local port.
     pub number: u16,
+    /// The node whose `localhost` has the port, or `None` for the user's machine.
+    pub node: Option<Str>,
     /// The target `namespace/pod` and port, or `None` for the API server.
     pub to: Option<(String, u16)>,
     /// The number of connections received.

@@ -76,9 +76,14 @@ pub trait Server {
         (name == "localhost").then_some(network::Ipv4Addr::LOCALHOST.into())
     }
 
+    /// Returns the node that the command runs on, or `None` for the user's machine.
+    fn node(&self) -> Option<Str> {
+        None
+    }
+
     /// Returns whether the command runs on a node, from where Pod and Service addresses are reachable.
     fn is_on_node(&self) -> bool {
-        false
+        self.node().is_some()
     }
 
     /// Returns the changes that apply to the run's latest command.

@@ -18,11 +18,15 @@ mod network_tools;
 mod node_js;
 mod node_tools;
 mod problems;
+mod ps;
+mod signals;
+mod sockets;
 mod ssh;
 mod systemctl;
 #[cfg(test)]
 mod tests;
 mod unavailable;
+mod usage;
 mod watch;
 mod yq;
 
@@ -31,12 +35,14 @@ use kubectl::commands::{self, Outcome};
 use kubectl::cx::Cx;
 use kubectl::failure::Failure;
 use kubectl::{Call, Choices, Completion, Home, Server, Session};
+use runtime::node_tools::programs as node_programs;
 use runtime::node_tools::{ToolCall, ToolOutput};
 use shell::{Ask, Files, ProgramAction};
 
 pub use etcdctl::UserKeys;
 
 use crate::ClusterAccess;
+use crate::workstation::node_mounts::login_node;
 use crate::workstation::shells::ShellRequests;
 use cluster_tools::{docker, k3d, kind, minikube};
 use node_tools::ToolResult;
@@ -84,6 +90,8 @@ const PROGRAMS: &[Program] = &[
     Program::action(&["ssh"], ssh::run),
     Program::action(&["scp"], ssh::run_scp),
     Program::action(&["su"], ssh::run_su).lookup(Lookup::OnNode),
+    Program::action(&["dig", "getent", "host", "ncat", "nslookup", "ping"], network_tools::run)
+        .lookup(Lookup::OnNode),
     Program::node_tool(&software::net::ip::NAMES, interfaces::run),
     Program::node_tool(&["systemctl"], systemctl::run).subcommands(systemctl::subcommands),
     Program::node_tool(&["service"], systemctl::run_service),
@@ -93,6 +101,16 @@ const PROGRAMS: &[Program] = &[
     Program::node_tool(&["modprobe"], kernel_tools::run_modprobe),
     Program::node_tool(&["crictl"], crictl::run),
     Program::node_tool(&["etcdctl", "etcdutl"], etcdctl::run),
+    Program::node_tool(&["kill"], signals::run_kill).lookup(Lookup::ForNode),
+    Program::node_tool(&["killall", "pgrep", "pidof", "pkill"], signals::run_by_name)
+        .lookup(Lookup::ForNode),
+    Program::node_tool(&["ps"], ps::run).lookup(Lookup::ForNode),
+    Program::node_tool(&["top"], ps::run_top).lookup(Lookup::ForNode),
+    Program::node_tool(&["df"], usage::run_df).lookup(Lookup::ForNode),
+    Program::node_tool(&["free"], usage::run_free).lookup(Lookup::ForNode),
+    Program::node_tool(&["nproc"], usage::run_nproc).lookup(Lookup::ForNode),
+    Program::node_tool(&["uptime"], usage::run_uptime).lookup(Lookup::ForNode),
+    Program::node_tool(&node_programs::SOCKET_TOOLS, sockets::run).lookup(Lookup::ForNode),
 ];
 
 /// The shell's tools that are completed like programs.
@@ -141,6 +159,8 @@ enum Lookup {
     AfterShell,
     /// Likewise, and only while it's logged in to a node.
     OnNode,
+    /// In place of its own tool, while it's logged in to a node or the terminal is on one.
+    ForNode,
     /// Only if it has no tool of that name, and the run has the change that added the program.
     Since(compat::Change),
 }
@@ -229,7 +249,7 @@ pub(crate) fn exists(name: &str) -> bool {
 }
 
 /// Returns the names of all programs.
-pub(crate) fn names() -> Vec<String> {
+pub fn names() -> Vec<String> {
     PROGRAMS.iter().flat_map(|program| program.names).map(|name| name.to_string()).collect()
 }
 
@@ -254,8 +274,26 @@ pub(crate) fn overrides_shell(name: &str, cluster: &dyn ClusterAccess) -> bool {
     find(name).is_some_and(|program| match program.lookup {
         Lookup::First => true,
         Lookup::WithPlatform => has_platform_tools(cluster),
-        Lookup::AfterShell | Lookup::OnNode | Lookup::Since(_) => false,
+        Lookup::AfterShell | Lookup::OnNode | Lookup::ForNode | Lookup::Since(_) => false,
     })
+}
+
+/// Returns whether a command line is answered for the node that the shell is on, or refused there.
+pub(crate) fn answers_for_node(
+    words: &[String],
+    cluster: &dyn ClusterAccess,
+    files: &Files<'_>,
+) -> bool {
+    node_programs::describes_node(words) && is_on_node(cluster, files)
+        || login_node(files).is_some() && node_programs::refusal(words).is_some()
+}
+
+/// Returns whether a shell is logged in to a node, or in a terminal that is on a running one.
+fn is_on_node(cluster: &dyn ClusterAccess, files: &Files<'_>) -> bool {
+    login_node(files).is_some()
+        || cluster.is_terminal_on_node()
+            && cluster.has_static_control_plane()
+            && cluster.has_power(cluster.control_plane_host())
 }
 
 fn has_platform_tools(cluster: &dyn ClusterAccess) -> bool {
@@ -272,6 +310,7 @@ fn find_installed(
         Lookup::First | Lookup::AfterShell => true,
         Lookup::WithPlatform => has_platform_tools(cluster),
         Lookup::OnNode => files.root.is_some(),
+        Lookup::ForNode => is_on_node(cluster, files),
         Lookup::Since(change) => cluster.compat().has(change),
     })
 }
@@ -290,6 +329,16 @@ pub(crate) fn name_at(path: &str) -> Option<&str> {
 /// Starts a shell command. Returns `None` if there is no such program, and no hint for it.
 pub(crate) fn launch(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
     let program = find_installed(launch.name, launch.cluster, launch.files);
+
+    // The hint for a missing program says more than the refusal.
+    let has_hint = program.is_none() && unavailable::knows(launch.name);
+    if login_node(launch.files).is_some()
+        && !has_hint
+        && let Some(refusal) = node_programs::refusal(launch.ask.words)
+    {
+        return Some(refusal);
+    }
+
     let action = match program.map(|program| program.entry) {
         Some(Entry::Session(_)) => return launch_session(launch),
         Some(Entry::Action(run)) => run(launch),
@@ -335,8 +384,7 @@ fn run_session(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome, Failure> {
     }
 }
 
-/// Runs one of [`runtime::node_tools::NAMES`] or [`software::net::ip::NAMES`] on a node,
-/// or with `None` in the terminal.
+/// Runs one of a node's tools on that node, or with `None` in the terminal.
 pub fn run_node_tool(
     cluster: &mut dyn ClusterAccess,
     node: Option<&Str>,
@@ -345,6 +393,9 @@ pub fn run_node_tool(
     let Some(Entry::NodeTool(run)) = find(&call.name).map(|program| program.entry) else {
         unreachable!("{} is not a node tool", call.name);
     };
+    if let Ok(node) = node_tools::running_node(cluster, node, call) {
+        cluster.catch_up_containers(&node);
+    }
     run(cluster, node, call).unwrap_or_else(|failure| failure)
 }
 
@@ -362,7 +413,9 @@ pub(crate) fn complete(
 fn choices(words: &[&str]) -> Option<Choices> {
     match words {
         [] => {
-            let programs = PROGRAMS.iter().filter(|program| program.lookup != Lookup::OnNode);
+            let programs = PROGRAMS
+                .iter()
+                .filter(|program| !matches!(program.lookup, Lookup::OnNode | Lookup::ForNode));
             let names = programs.flat_map(|program| program.names).chain(&COMPLETED_SHELL_TOOLS);
             Some(names.map(|name| (name.to_string(), String::new())).collect())
         }

@@ -203,8 +203,14 @@ pub(crate) fn add_processes(
 }
 
 impl Container {
-    /// Returns the container's processes as its neighbors see them.
-    fn process_rows(&self) -> Vec<ProcessRow> {
+    /// Returns whether a PID is that of a process that handles signals, which a server's worker doesn't.
+    pub(crate) fn handles_signals(&self, pid: u32) -> bool {
+        let mut rows = self.process_table.iter().flat_map(|table| table.processes.rows());
+        pid == self.set.first_pid || rows.any(|row| row.pid == pid)
+    }
+
+    /// Returns the container's processes as its neighbors and its node see them.
+    pub(crate) fn process_rows(&self) -> Vec<ProcessRow> {
         let table = self.process_table.as_deref();
         let mut rows = match table {
             Some(table) => table.processes.rows(),
@@ -222,7 +228,7 @@ impl Container {
         rows
     }
 
-    /// Takes a signal from a neighbor, and handles it at the time `at`.
+    /// Takes a signal from a neighbor or the node, and handles it at the time `at`.
     pub(crate) fn receive_signal(&mut self, pid: u32, signal: Str, at: Instant) {
         self.process_table().received_signals.push((pid, signal));
         self.wake = Some(self.wake.map_or(at, |wake| wake.min(at)));

@@ -30,6 +30,8 @@ pub struct Sandbox {
     pub created: Instant,
     /// The number of earlier sandboxes of this Pod.
     pub attempt: u32,
+    /// The PID of its shim on the node, which the runtime assigns. The pause process has the next one.
+    pub shim_pid: u32,
     /// The contents of the Pod's volumes, in spec order.
     pub volumes: Vec<Arc<Tree>>,
     /// The name of the disk that backs each volume. Empty for ephemeral volumes.

@@ -1,11 +1,39 @@
-//! The CPU and memory that a container uses.
+//! The CPU, memory and disk space that a container uses.
 
 use base::{Duration, Instant};
+use shell::files::size;
 
 use super::{Container, Process, Settings};
 use crate::cpu::share;
 
+/// The CPU usage of an idle process, in millicores.
+const IDLE_MILLICORES: i64 = 1;
+
 impl Container {
+    /// Returns the millicores that the container asks for without any request or script.
+    pub fn steady_rate(&self) -> i64 {
+        (self.load() + IDLE_MILLICORES).min(self.set.cpu)
+    }
+
+    /// Returns all CPU time that the container has used since its start.
+    pub fn cpu_time(&self, now: Instant) -> Duration {
+        let steady = Duration(now.since(self.started).0 * self.steady_rate() / 1_000);
+        self.used(now) + steady - self.denied(now)
+    }
+
+    /// Returns the millicores that the container has used in the last seconds.
+    pub(crate) fn recent_cpu(&self, now: Instant, level: Option<f64>) -> i64 {
+        let measured = self.cpu.as_ref().map_or(0, |cpu| cpu.since_sample(now, self.started));
+        (self.steady_rate() + measured).min(share(&self.set, level))
+    }
+
+    /// Returns the size of the files that the container has written to its own layer, in bytes.
+    pub fn layer_bytes(&self) -> u64 {
+        // The layer starts with the files of a built image, which aren't the container's.
+        let built = self.set.image_context.image.built.as_ref();
+        size(&self.files).saturating_sub(built.map_or(0, |built| size(&built.files)))
+    }
+
     /// Returns the CPU time used so far by requests and scripts.
     pub fn used(&self, now: Instant) -> Duration {
         self.cpu.as_ref().map_or(Duration::ZERO, |cpu| cpu.used(now))

@@ -90,6 +90,7 @@ impl Machine {
     pub fn insert_disk(&mut self, name: Str, tree: Arc<Tree>) {
         let is_host = name.as_str() == HOST;
         self.disks.insert(name, tree);
+        self.disk_replacements += 1;
         if is_host {
             self.find_kernel_changes();
         }

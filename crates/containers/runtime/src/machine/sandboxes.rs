@@ -27,6 +27,7 @@ impl Machine {
         self.attach_volumes(&mut sandbox);
         sandbox.ready = true;
         sandbox.created = now;
+        sandbox.shim_pid = self.reserve_pids();
 
         if let Some(old) = self.pods.remove(uid) {
             sandbox.slots = old.slots;

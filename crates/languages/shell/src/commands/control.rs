@@ -12,7 +12,7 @@ use crate::vm::{Processes, World, signal_name};
 pub(super) const NAMES: &[&str] = &["kill", "killall", "pgrep", "pidof", "pkill", "ps", "top"];
 
 /// A process as `ps` lists it.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Row {
     /// The process ID.
     pub pid: u32,
@@ -91,6 +91,19 @@ impl Processes {
         rows
     }
 
+    /// Drops the processes of other machines, if the process at `at` belongs to a remote login.
+    pub(super) fn keep_rows_of_login(&self, at: usize, rows: &mut Vec<Row>) {
+        let Some(login) = self.list[at].root.as_ref().filter(|root| root.is_login) else { return };
+
+        let find = |pid: u32| self.all().find(|process| process.pid == pid);
+        rows.retain(|row| {
+            // A command that has blocked has no entry of its own.
+            let process = find(row.pid).or_else(|| find(row.parent));
+            let root = process.and_then(|process| process.root.as_ref());
+            root.is_some_and(|root| root.hostname == login.hostname)
+        });
+    }
+
     /// Sends a signal to a process, or to a command that a shell is waiting for.
     pub fn deliver(&mut self, pid: u32, signal: &str, world: &mut World<'_>) -> bool {
         let runs = |running: &Running| running.pid == pid;
@@ -112,6 +125,18 @@ impl Processes {
             self.finish(at, 128 + crate::vm::number(signal));
         }
         true
+    }
+}
+
+/// Returns whether a command needs no processes but `rows`: a bare `ps`, or a `kill` of only those.
+pub(super) fn is_about_own_processes(rows: &[Row], cx: &Cx<'_, '_>) -> bool {
+    let is_other = |target: &&str| {
+        target.parse::<u32>().is_ok_and(|pid| rows.iter().all(|row| row.pid != pid))
+    };
+    match (cx.name, cx.args.as_slice()) {
+        ("ps", []) => true,
+        ("kill", ["-s", _, targets @ ..] | targets) => !targets.iter().any(is_other),
+        _ => false,
     }
 }
 

@@ -119,6 +119,13 @@ pub fn knows(name: &str) -> bool {
         || script(name).is_some()
 }
 
+/// Returns the names of the userland's tools.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    let scripts = assets::folder("bin").filter_map(|(path, _)| path.strip_suffix(".sh"));
+    let tools = TOOLS.iter().map(|(name, ..)| *name).chain(tools::names()).chain(scripts);
+    tools.chain(control::NAMES.iter().copied()).chain(["sh", "bash"])
+}
+
 /// Returns whether a command name is a shell.
 pub fn is_shell(name: &str) -> bool {
     matches!(name, "sh" | "bash" | "ash" | "dash" | "zsh")
@@ -296,6 +303,7 @@ impl Processes {
             _ => Vec::new(),
         };
         if !rows.is_empty() {
+            self.keep_rows_of_login(at, &mut rows);
             world.host.list_processes(&mut rows);
         }
 
@@ -312,7 +320,8 @@ impl Processes {
             histories: &mut self.histories,
             world,
         };
-        let mut ask_host = |cx: &mut Cx<'_, '_>| host(words, &mut self.asked, is_stdin_open, cx);
+        let mut ask_host =
+            |cx: &mut Cx<'_, '_>| host(words, &rows, &mut self.asked, is_stdin_open, cx);
         let step = look_up_and_run(words, &rows, &mut ask_host, &mut cx)
             .unwrap_or_else(|| missing(path, &mut cx));
         if !cx.err.is_empty() {
@@ -356,6 +365,11 @@ fn look_up_and_run(
         return None;
     }
     if cx.world.host.knows(name) {
+        return ask_host(cx);
+    }
+    if cx.world.host.answers_for_machine(words, &cx.world.files)
+        && !control::is_about_own_processes(rows, cx)
+    {
         return ask_host(cx);
     }
 
@@ -424,7 +438,13 @@ fn missing(name: &str, cx: &mut Cx<'_, '_>) -> Step {
 }
 
 /// Passes a command to the host.
-fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> Option<Step> {
+fn host(
+    words: &[String],
+    processes: &[control::Row],
+    asked: &mut u64,
+    open: bool,
+    cx: &mut Cx<'_, '_>,
+) -> Option<Step> {
     *asked += 1;
     let stdin = cx.running.gathers.then(|| cx.running.input.clone());
     if cx.running.gathers && !cx.running.ended {
@@ -441,6 +461,7 @@ fn host(words: &[String], asked: &mut u64, open: bool, cx: &mut Cx<'_, '_>) -> O
         piped: matches!(cx.process.stream(0), Handle::From(_) | Handle::Text(..)),
         tty: matches!(cx.process.stream(1), Handle::Terminal(..)),
         last: cx.process.is_last(),
+        processes,
     };
     let action = cx.world.host.command(&ask, &mut cx.world.files)?;
 

@@ -5,8 +5,8 @@
 
 use base::Str;
 
-use super::{Cx, Step, condition, control, system, table};
-use crate::tools::{self, shell_quoted};
+use super::{Cx, Step, condition, system};
+use crate::tools::shell_quoted;
 
 /// The builtin that answers a [`Query`].
 pub(super) const BUILTIN: &str = "__query";
@@ -62,10 +62,7 @@ pub(super) fn answer(cx: &mut Cx<'_, '_>) -> Step {
 }
 
 fn commands(start: &str, cx: &Cx<'_, '_>) -> Vec<String> {
-    let scripts = assets::folder("bin").filter_map(|(path, _)| path.strip_suffix(".sh"));
-    let standard = table::TOOLS.iter().map(|(name, ..)| *name).chain(tools::names()).chain(scripts);
-    let standard = standard.chain(control::NAMES.iter().copied()).chain(["sh", "bash"]);
-    let mut names: Vec<String> = standard.map(String::from).collect();
+    let mut names: Vec<String> = super::names().map(String::from).collect();
     names.extend(cx.world.host.program_names());
     names.retain(|name| name.starts_with(start) && system::place(name, cx).is_some());
 

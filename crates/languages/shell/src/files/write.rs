@@ -5,9 +5,9 @@ use std::sync::Arc;
 use base::Str;
 
 use super::{
-    Capability, DENIED, FILE_BYTES_MAX, FILES_MAX, FULL, Files, IS_DIR, Kind, MISSING, Mount,
-    NOT_DIR, NOT_PERMITTED, Node, ProcessRoot, READ_ONLY, WHOLE_FILE_BYTES_MAX, WRITE, Why, clean,
-    size,
+    Capability, DENIED, DERIVED, FILE_BYTES_MAX, FILES_MAX, FULL, Files, IS_DIR, Kind, MISSING,
+    Mount, NOT_DIR, NOT_PERMITTED, Node, ProcessRoot, READ_ONLY, WHOLE_FILE_BYTES_MAX, WRITE, Why,
+    clean, size,
 };
 
 /// The terminal's quota guards real memory, so a file's size may include this many unstored bytes for
@@ -36,7 +36,8 @@ impl Files<'_> {
 
         let released = old.as_ref().filter(|node| !add && !node.is_dir()).map_or(0, Node::size);
         let is_whole = self.below.keeps_whole_files();
-        let charged = if is_whole && more <= UNCHARGED_BYTES_MAX { 0 } else { more };
+        let has_quota = is_whole && self.mounted(&path).is_none();
+        let charged = if has_quota && more <= UNCHARGED_BYTES_MAX { 0 } else { more };
         let needed = charged.saturating_add(base::bytes::len(text) as u64);
         let tmpfs_free = self.mounted(&path).and_then(|(mount, _)| self.tmpfs_free(mount));
         let free = tmpfs_free.unwrap_or(self.free).saturating_add(released).checked_sub(needed);
@@ -146,6 +147,9 @@ impl Files<'_> {
     /// Checks that the layer or mount that contains `path` is writable.
     fn room(&self, path: &str) -> Result<(), Why> {
         let fixed = match self.mounted(path) {
+            Some((_, key)) if self.root.is_some() && self.below.is_derived(&key) => {
+                return Err(DERIVED);
+            }
             Some((mount, _)) => mount.read_only,
             None if self.is_writable_parameter(path) => false,
             None if self.below.process_root(path) == Some(ProcessRoot::Writable) => false,

@@ -32,6 +32,13 @@ pub trait Host {
     fn knows(&self, _name: &str) -> bool {
         false
     }
+    /// Returns whether the host answers this command line, because a tool of that name wouldn't describe
+    /// the machine that the process runs on. The shell still handles its own jobs.
+    fn answers_for_machine(&self, _words: &[String], _files: &Files<'_>) -> bool {
+        false
+    }
+    /// Brings the files of [`Files::root`] up to date, before a process with that root directory runs.
+    fn prepare_root(&mut self, _files: &mut Files<'_>) {}
     /// Returns whether a path is a program of the host that only shares its name with a tool.
     /// `folder` is the working directory.
     fn shadows_tool(&self, _path: &str, _folder: &str, _files: &Files<'_>) -> bool {
@@ -123,6 +130,8 @@ pub struct Ask<'a> {
     pub tty: bool,
     /// Whether this is the script's last command.
     pub last: bool,
+    /// The shell's processes on the same machine, if the command lists or signals processes.
+    pub processes: &'a [crate::commands::ProcessRow],
 }
 
 /// How a host command proceeds.

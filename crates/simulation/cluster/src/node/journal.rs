@@ -7,6 +7,7 @@
 use std::collections::VecDeque;
 
 use base::Instant;
+use runtime::machine::SYSTEMD_PID;
 use terminal::access::{JournalLine, Unit};
 
 /// The number of lines that a node keeps.
@@ -19,12 +20,18 @@ pub(super) struct Journal(VecDeque<JournalLine>);
 impl Journal {
     /// Appends a line from systemd about a unit.
     pub fn systemd(&mut self, at: Instant, unit: Unit, text: String) {
-        self.push(JournalLine { at, unit, is_from_systemd: true, text: text.into() });
+        self.push(JournalLine {
+            at,
+            unit,
+            is_from_systemd: true,
+            pid: SYSTEMD_PID,
+            text: text.into(),
+        });
     }
 
     /// Appends a line from a unit's program.
-    pub fn program(&mut self, at: Instant, unit: Unit, text: String) {
-        self.push(JournalLine { at, unit, is_from_systemd: false, text: text.into() });
+    pub fn program(&mut self, at: Instant, unit: Unit, pid: u32, text: String) {
+        self.push(JournalLine { at, unit, is_from_systemd: false, pid, text: text.into() });
     }
 
     /// Returns the lines, oldest first.

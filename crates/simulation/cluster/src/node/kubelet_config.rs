@@ -3,13 +3,14 @@
 //! Known deviations:
 //! - Of the valid settings, only `staticPodPath`, `maxPods`, `clusterDNS`, `clusterDomain`,
 //!   `allowedUnsafeSysctls` and their flags have an effect. An assumption names the others if they were changed.
-//! - Credentials in the kubeconfig are not checked.
+//! - The client certificate that the kubeconfig names only has to exist.
 
 use api::Json;
 use base::{BTreeMap, Str};
 use kubelet::NodeConfig;
 use runtime::components::Flags;
 use runtime::kernel::is_namespaced;
+use runtime::machine::Signal;
 use runtime::node_files::{SOCKET, no_runtime, server_of, unreachable};
 use shell::files::{Kind, Tree, below, join};
 use terminal::access::UnitFiles;
@@ -43,13 +44,15 @@ const KNOWN_FIELDS: [&str; 8] = [
     "staticPodPath",
 ];
 
-/// Why the kubelet didn't start.
+/// Why the kubelet didn't start, or ended.
 #[derive(Clone, Debug)]
 pub(super) enum StartError {
     /// systemd can't run the program at this path.
     Exec(String),
     /// The kubelet exited with this error.
     Exit(String),
+    /// A user ended it with this signal.
+    Signaled(Signal),
 }
 
 /// A kubelet that is ready to start.
@@ -206,7 +209,7 @@ fn ignored_settings(flags: &Flags<'_>, file: &Json, node: &NodeConfig) -> Vec<St
     settings.retain(|flag| *flag != format!("--hostname-override={}", node.name));
 
     let mut original = Tree::new();
-    runtime::node_files::add(&mut original, false, &[("dns", ""), ("domain", ""), ("pods", "")]);
+    runtime::node_files::add(&mut original, &[("dns", ""), ("domain", ""), ("pods", "")]);
     let original = config_file(&original, CONFIG_FILE).unwrap_or_default();
     for (name, value) in file.fields() {
         if !KNOWN_FIELDS.contains(&name.as_str()) && original.get(name) != Some(value) {
@@ -236,6 +239,14 @@ fn kubeconfig_error(tree: &Tree, path: &str) -> Result<Option<String>, String> {
     let text = read(tree, path).map_err(invalid)?;
     let parsed = manifest::parse(&text);
     parsed.map_err(|why| invalid(format!("error loading config file {path:?}: {why}")))?;
+    if let Some(file) =
+        text.lines().find_map(|line| line.trim().strip_prefix("client-certificate: "))
+    {
+        let file = file.trim().trim_matches(['"', '\'']);
+        read(tree, file)
+            .map_err(|why| invalid(format!("unable to read client-cert {file}: {why}")))?;
+    }
+
     let server = server_of(&text).ok_or_else(|| invalid("no server found for cluster".into()))?;
     Ok(unreachable(server).map(|why| format!("Post \"{server}/api/v1/nodes\": {why}")))
 }

@@ -3,10 +3,11 @@
 //! Known deviations:
 //! - Stopping containerd also ends the kubelet, which then fails to restart. A real kubelet keeps
 //!   running and reports that the container runtime is down.
-//! - containerd has no unit file or configuration.
+//! - containerd has no unit file or configuration, and restarts at once after a signal.
 
 use base::{Duration, Instant, Str};
 use runtime::components::klog;
+use runtime::machine::Signal;
 use runtime::node_files::SERVER;
 use terminal::access::{JournalLine, SystemdAccess, Unit, UnitFiles, UnitStatus};
 
@@ -18,6 +19,10 @@ use crate::{Cluster, Pid};
 /// The unit's `RestartSec`.
 const RESTART: Duration = Duration::secs(10);
 
+/// The PID of each unit's first process. Those of later ones follow it.
+const FIRST_PIDS: [u32; 2] = [612, 812];
+const PIDS_EACH: u32 = 200;
+
 /// The state of a node's systemd. A node that no one has worked on has the default.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Services {
@@ -26,9 +31,13 @@ pub(crate) struct Services {
     disabled: [bool; 2],
     /// When each unit last started or stopped.
     changed: [Option<Instant>; 2],
+    /// How often each unit has been started again.
+    restarts: [u32; 2],
+    /// The command line of the kubelet's latest start, or `None` for the original one.
+    kubelet_command: Option<String>,
     /// The kubelet's unit files as of the last reload, or `None` for the original ones.
     unit_files: Option<UnitFiles>,
-    /// Why the kubelet's last start failed, and the process epoch in which systemd retries.
+    /// Why the kubelet's last process ended, and the process epoch in which systemd retries.
     failure: Option<(StartError, u32)>,
     /// The error of a running kubelet that can't reach the API server.
     server_error: Option<String>,
@@ -49,9 +58,19 @@ impl Services {
         self.journal.systemd(now, unit, format!("{verb} {}.", unit.title()));
     }
 
+    fn note_start(&mut self, now: Instant, unit: Unit) {
+        self.restarts[unit as usize] += 1;
+        self.note_change(now, unit, "Started");
+    }
+
+    /// Returns the PID of a unit's latest process.
+    fn pid(&self, unit: Unit) -> u32 {
+        FIRST_PIDS[unit as usize] + self.restarts[unit as usize] % PIDS_EACH
+    }
+
     fn start_containerd(&mut self, now: Instant) {
         self.containerd_stopped = false;
-        self.note_change(now, Unit::Containerd, "Started");
+        self.note_start(now, Unit::Containerd);
     }
 
     fn note_kubelet_start(&mut self, now: Instant, server_error: Option<String>) {
@@ -59,7 +78,7 @@ impl Services {
         self.server_error = server_error;
 
         let message = klog('I', now, "server.go:1262", "\"Started kubelet\"");
-        self.journal.program(now, Unit::Kubelet, message);
+        self.journal.program(now, Unit::Kubelet, self.pid(Unit::Kubelet), message);
     }
 
     fn note_kubelet_failure(&mut self, now: Instant, error: StartError, retry_epoch: u32) {
@@ -72,13 +91,24 @@ impl Services {
             }
             StartError::Exit(reason) => {
                 let message = format!("\"command failed\" err={reason:?}");
-                self.journal.program(now, unit, klog('E', now, "run.go:72", &message));
+                self.journal.program(
+                    now,
+                    unit,
+                    self.pid(unit),
+                    klog('E', now, "run.go:72", &message),
+                );
             }
+            StartError::Signaled(_) => self.changed[unit as usize] = Some(now),
         }
 
         let exited = format!("kubelet.service: Main process exited, {}", exit_status(&error));
         self.journal.systemd(now, unit, exited);
-        self.journal.systemd(now, unit, "kubelet.service: Failed with result 'exit-code'.".into());
+        let result = match error {
+            StartError::Signaled(Signal::Term) => "Deactivated successfully.",
+            StartError::Signaled(Signal::Kill) => "Failed with result 'signal'.",
+            _ => "Failed with result 'exit-code'.",
+        };
+        self.journal.systemd(now, unit, format!("kubelet.service: {result}"));
         self.failure = Some((error, retry_epoch));
     }
 }
@@ -95,7 +125,8 @@ impl Cluster {
         let command = kubelet_config::command_line(&self.loaded_unit(&node), &files);
         let runtime_runs = self.is_unit_running(&node, Unit::Containerd);
         let loaded = kubelet_config::load(&command, &files, kubelet.config(), runtime_runs);
-        self.services(&node).note_change(now, Unit::Kubelet, "Started");
+        self.services(&node).note_start(now, Unit::Kubelet);
+        self.services(&node).kubelet_command = Some(command);
 
         match loaded {
             Ok(loaded) => {
@@ -105,14 +136,39 @@ impl Cluster {
                 true
             }
             Err(error) => {
-                // A new epoch cancels the previous retry.
-                self.processes[pid].epoch += 1;
-                let epoch = self.processes[pid].epoch;
-                self.queue.schedule(now + RESTART, Event::Restart { pid, epoch });
-                self.services(&node).note_kubelet_failure(now, error, epoch);
+                self.schedule_kubelet_restart(&node, error);
                 false
             }
         }
+    }
+
+    /// Ends a unit's process with a signal. systemd then starts it again.
+    pub(super) fn kill_unit(&mut self, node: &Str, unit: Unit, signal: Signal) {
+        let now = self.now;
+        match unit {
+            Unit::Kubelet => {
+                self.stop(self.kubelet_pid(node));
+                self.schedule_kubelet_restart(node, StartError::Signaled(signal));
+            }
+            Unit::Containerd => {
+                let status = exit_status(&StartError::Signaled(signal));
+                let services = self.services(node);
+                let exited = format!("containerd.service: Main process exited, {status}");
+                services.journal.systemd(now, unit, exited);
+                services.start_containerd(now);
+            }
+        }
+    }
+
+    fn schedule_kubelet_restart(&mut self, node: &Str, error: StartError) {
+        let now = self.now;
+        let pid = self.kubelet_pid(node);
+
+        // A new epoch cancels the previous retry.
+        self.processes[pid].epoch += 1;
+        let epoch = self.processes[pid].epoch;
+        self.queue.schedule(now + RESTART, Event::Restart { pid, epoch });
+        self.services(node).note_kubelet_failure(now, error, epoch);
     }
 
     /// Returns why a node's kubelet doesn't start or can't reach the API server, if it has logged that.
@@ -121,6 +177,7 @@ impl Cluster {
         match self.unit_failure(node, Unit::Kubelet) {
             Some(StartError::Exec(path)) => Some(format!("{path}: No such file or directory")),
             Some(StartError::Exit(reason)) => Some(reason.clone()),
+            Some(StartError::Signaled(_)) => None,
             None => services.server_error.clone(),
         }
     }
@@ -133,6 +190,10 @@ impl Cluster {
 
     fn services(&mut self, node: &Str) -> &mut Services {
         self.services.entry(node.clone()).or_default()
+    }
+
+    fn unit_pid(&self, node: &str, unit: Unit) -> u32 {
+        self.services.get(node).map_or(FIRST_PIDS[unit as usize], |services| services.pid(unit))
     }
 
     fn kubelet_pid(&self, node: &str) -> Pid {
@@ -176,8 +237,9 @@ impl Cluster {
             errors.push(("controller.go:145", message));
         }
 
+        let pid = self.unit_pid(node, Unit::Kubelet);
         for (source, message) in errors {
-            journal.program(self.now, Unit::Kubelet, klog('E', self.now, source, &message));
+            journal.program(self.now, Unit::Kubelet, pid, klog('E', self.now, source, &message));
         }
         journal
     }
@@ -198,6 +260,7 @@ impl SystemdAccess for Cluster {
         let changed = services.and_then(|services| services.changed[unit as usize]);
         let mut status = UnitStatus {
             is_running: self.is_unit_running(node, unit),
+            pid: self.unit_pid(node, unit),
             failure: self.unit_failure(node, unit).map(exit_status),
             is_enabled: services.is_none_or(|services| !services.disabled[unit as usize]),
             since: changed.unwrap_or(self.config.start),
@@ -209,8 +272,11 @@ impl SystemdAccess for Cluster {
         if let Some(kubelet) = self.kubelet(node).filter(|_| unit == Unit::Kubelet) {
             status.loaded_files = self.loaded_unit(node);
             status.files_on_disk = self.unit_on_disk(node);
-            status.command =
-                kubelet_config::command_line(&status.loaded_files, &kubelet.host_files());
+            let latest = services.and_then(|services| services.kubelet_command.clone());
+            status.command = latest.unwrap_or_else(|| {
+                let files = kubelet.original_files();
+                kubelet_config::command_line(&kubelet_config::unit_files(&files), &files)
+            });
         }
         status
     }
@@ -291,5 +357,7 @@ fn exit_status(error: &StartError) -> &'static str {
     match error {
         StartError::Exec(_) => "code=exited, status=203/EXEC",
         StartError::Exit(_) => "code=exited, status=1/FAILURE",
+        StartError::Signaled(Signal::Term) => "code=exited, status=0/SUCCESS",
+        StartError::Signaled(Signal::Kill) => "code=killed, status=9/KILL",
     }
 }

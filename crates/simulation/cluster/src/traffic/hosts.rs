@@ -22,6 +22,7 @@ use terminal::workstation;
 
 use super::system_pods::{SystemPod, SystemPods};
 use crate::local_engine;
+use crate::node::KUBELET_HEALTH_PORT;
 use crate::nodes::Nodes;
 use crate::process::{Body, Pid, Process};
 
@@ -176,12 +177,18 @@ impl Hosts<'_> {
         ))
     }
 
-    /// Answers a request to the port of a node's kubelet, if that is running.
+    /// Answers a request to a port of a node's kubelet, if that is running.
     #[cold]
     #[inline(never)]
     fn answer_as_kubelet(&self, place: &Place, payload: &Payload, now: Instant) -> Option<Reply> {
         let process = self.kubelets.process(self.nodes.pid(&place.node)? - self.first)?;
-        if !process.is_reachable() || place.protocol != Protocol::Tcp {
+        let is_health_port = place.at.port() == KUBELET_HEALTH_PORT;
+        let is_serving = if is_health_port {
+            process.running && place.at.ip().is_loopback()
+        } else {
+            process.is_reachable()
+        };
+        if !is_serving || place.protocol != Protocol::Tcp {
             return None;
         }
         let Payload::Http(request) = payload else {
@@ -190,7 +197,12 @@ impl Hosts<'_> {
 
         let mut review = apiserver::http::HttpRequest::new(&request.method, &request.path);
         review.headers.clone_from(&request.headers);
-        let response = if !request.tls {
+        let response = if is_health_port {
+            match request.bare_path() {
+                "/healthz" => network::HttpResponse::new(200, "ok"),
+                _ => network::HttpResponse::new(404, "404 page not found\n"),
+            }
+        } else if !request.tls {
             network::HttpResponse::new(400, "Client sent an HTTP request to an HTTPS server.\n")
         } else if let Some((status, text)) =
             self.server.kubelet_rejection(now, &place.node, &review)
@@ -355,7 +367,7 @@ impl Environment for Hosts<'_> {
             return Reply::NotListening;
         }
 
-        if place.at.port() == crate::proxy::KUBELET_PORT
+        if matches!(place.at.port(), crate::proxy::KUBELET_PORT | KUBELET_HEALTH_PORT)
             && place.pod.is_none()
             && let Some(reply) = self.answer_as_kubelet(place, payload, now)
         {

@@ -78,7 +78,9 @@ impl Cluster {
 
         let call = Call { from: Origin::Node(node.clone()), ..call };
         match self.known_destination(&call, &hosts_file) {
-            Some(ip) if ip.is_loopback() => self.call_to_address(call, node_ip),
+            Some(ip) if ip.is_loopback() && !self.is_loopback_port(node, call.port) => {
+                self.call_to_address(call, node_ip)
+            }
             Some(ip) => self.call_to_address(call, ip),
             None => call,
         }
@@ -88,7 +90,10 @@ impl Cluster {
     pub(super) fn call_from_terminal(&self, call: Call, hosts_file: &str) -> Call {
         let call = Call { from: Origin::Outside(EXTERNAL_CLIENT_IP), host_pod: None, ..call };
         let Some(ip) = self.known_destination(&call, hosts_file) else { return call };
-        if ip.is_loopback() {
+        let is_for_node = || {
+            self.has_terminal_on_node() && self.is_loopback_port(self.control_plane(), call.port)
+        };
+        if ip.is_loopback() && !is_for_node() {
             return self.call_to_localhost(call);
         }
 

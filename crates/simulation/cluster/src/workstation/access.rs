@@ -13,6 +13,8 @@ use kubectl::Response;
 use kubectl::secrets::SecretEntry;
 use network::{Call, IpAddr, Journey, Segment, Trace};
 use runtime::etcd_files::Summary;
+use runtime::log::Log;
+use runtime::machine::{NodeProcess, NodeUsage, Signal};
 use runtime::{Image, ImageRegistry, Machine, Reference};
 use shell::Files;
 use shell::files::Tree;
@@ -435,6 +437,34 @@ impl NodeAccess for Cluster {
             self.note_direct_effect();
         }
         self.change_kubelet(node, |kubelet| kubelet.set_host_files(files));
+    }
+
+    fn add_derived_files(&self, node: &str, files: &mut Arc<Tree>) {
+        self.write_derived_files(node, files);
+    }
+
+    fn node_disk_room(&self, node: &str) -> Option<u64> {
+        Some(self.kubelet(node)?.usable_disk() as u64)
+    }
+
+    fn node_usage(&self, node: &str) -> Option<NodeUsage> {
+        Some(self.kubelet(node)?.usage(self.now))
+    }
+
+    fn node_processes(&self, node: &str) -> Vec<NodeProcess> {
+        self.processes_of(node)
+    }
+
+    fn signal_process(&mut self, node: &Str, process: &NodeProcess, signal: Signal) -> bool {
+        self.signal_node_process(node, process, signal)
+    }
+
+    fn catch_up_containers(&mut self, node: &str) {
+        self.advance_containers(node);
+    }
+
+    fn complete_log(&self, log: &Log) -> Log {
+        self.with_component_lines(log)
     }
 
     fn iptables_rules(&self, node: &str) -> Option<String> {

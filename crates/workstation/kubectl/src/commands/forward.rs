@@ -82,6 +82,7 @@ fn forward(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
         cx.home.ports.push(Port {
             number: local,
+            node: cx.server.node(),
             to: Some((pod_name.clone(), remote)),
             connections: 0,
             credentials: Vec::new(),
@@ -204,6 +205,7 @@ fn proxy(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 
     cx.home.ports.push(Port {
         number: port,
+        node: cx.server.node(),
         to: None,
         connections: 0,
         credentials: cx.place.who.clone(),

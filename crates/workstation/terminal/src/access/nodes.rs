@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use base::Str;
 use network::IpAddr;
+use runtime::log::Log;
+use runtime::machine::{NodeProcess, NodeUsage, Signal};
 use runtime::{Image, ImageRegistry, Machine, Reference};
 use shell::files::Tree;
 
@@ -53,6 +55,27 @@ pub trait NodeAccess {
 
     /// Replaces a node's filesystem, and lets its kubelet react.
     fn set_node_files(&mut self, node: &str, files: Arc<Tree>);
+
+    /// Adds the files that follow from a node's state to a copy of its filesystem.
+    fn add_derived_files(&self, node: &str, files: &mut Arc<Tree>);
+
+    /// Returns how many bytes a node's files can take, with the derived ones.
+    fn node_disk_room(&self, node: &str) -> Option<u64>;
+
+    /// Returns a node's capacity and usage, as its kubelet measures them.
+    fn node_usage(&self, node: &str) -> Option<NodeUsage>;
+
+    /// Returns the processes of a node's services and Pods, ordered by PID.
+    fn node_processes(&self, node: &str) -> Vec<NodeProcess>;
+
+    /// Sends a signal to one of those processes. Returns `false` if its effect isn't simulated.
+    fn signal_process(&mut self, node: &Str, process: &NodeProcess, signal: Signal) -> bool;
+
+    /// Brings a node's containers up to the present, which they fall behind while its kubelet is stopped.
+    fn catch_up_containers(&mut self, node: &str);
+
+    /// Returns a container's log with the lines of the component that it stands for, if any.
+    fn complete_log(&self, log: &Log) -> Log;
 
     /// Returns the IPv4 rules in effect on a node, as `iptables-save` prints them.
     fn iptables_rules(&self, node: &str) -> Option<String>;

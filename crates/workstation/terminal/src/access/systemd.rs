@@ -45,6 +45,8 @@ pub type UnitFiles = Vec<(String, Str)>;
 pub struct UnitStatus {
     /// Whether its process is running.
     pub is_running: bool,
+    /// The PID of that process, or of the latest one.
+    pub pid: u32,
     /// How its last start ended, such as `code=exited, status=1/FAILURE`, while systemd keeps retrying.
     pub failure: Option<&'static str>,
     /// Whether it starts at boot.
@@ -55,7 +57,7 @@ pub struct UnitStatus {
     pub loaded_files: UnitFiles,
     /// Its files as they are now.
     pub files_on_disk: UnitFiles,
-    /// Its `ExecStart`, with the variables expanded.
+    /// Its `ExecStart`, with the variables as they were at its latest start.
     pub command: String,
 }
 
@@ -68,6 +70,8 @@ pub struct JournalLine {
     pub unit: Unit,
     /// Whether systemd wrote the line about the unit, instead of the unit's own program.
     pub is_from_systemd: bool,
+    /// The PID of the process that wrote it.
+    pub pid: u32,
     /// The message.
     pub text: Str,
 }

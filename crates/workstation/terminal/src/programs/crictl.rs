@@ -7,9 +7,9 @@
 use api::Json;
 use api::time::Time;
 use base::posix_regex::Regex;
-use base::{Instant, Rng, Str};
+use base::{Instant, Str};
 use runtime::log::Log;
-use runtime::node_files::{SOCKET, no_runtime};
+use runtime::node_files::{SOCKET, no_runtime, sandbox_id};
 use runtime::node_tools::options::Options;
 use runtime::node_tools::{ToolCall, ToolOutput};
 use runtime::{Exit, LogOptions, Machine, Sandbox};
@@ -44,7 +44,7 @@ pub(super) fn run(
         ["ps"] => ps(&containers, &options, now)?,
         ["pods"] => pods(machine, &options, now)?,
         ["images" | "image" | "img"] => images(machine, &options),
-        ["logs", id] => logs(find(&containers, id)?, &options, now)?,
+        ["logs", id] => logs(cluster, find(&containers, id)?, &options)?,
         ["inspect", id] => inspect(find(&containers, id)?),
         ["inspectp", id] => inspect_pod(machine, id)?,
         ["version"] => version(cluster.container_runtime_version(&node).unwrap_or_default()),
@@ -99,6 +99,8 @@ pub(super) struct Instance<'a> {
     pub image: &'a str,
     image_id: &'a str,
     pub command: &'a str,
+    /// The PID of its main process on the node, or 0 if that has ended.
+    pid: u32,
     pub attempt: i32,
     pub started: Instant,
     pub exit: Option<&'a Exit>,
@@ -130,12 +132,13 @@ pub(super) fn instances<'a>(cluster: &'a dyn ClusterAccess, node: &str) -> Vec<I
                 image: &current.image,
                 image_id: &current.image_id,
                 command: &current.set.title,
+                pid: if current.running() { current.node_pid } else { 0 },
                 attempt: current.attempt,
                 started: current.started,
                 exit: current.exit.as_ref(),
                 log: &current.log,
                 previous_log: slot.previous.as_ref().map(|previous| &previous.log),
-                pod_id: pod_id(uid),
+                pod_id: sandbox_id(uid),
                 pod_uid: uid,
                 pod,
             };
@@ -143,6 +146,7 @@ pub(super) fn instances<'a>(cluster: &'a dyn ClusterAccess, node: &str) -> Vec<I
             containers.push(instance());
             containers.extend(slot.previous.as_ref().map(|previous| Instance {
                 id: previous.id.trim_start_matches("containerd://"),
+                pid: 0,
                 attempt: current.attempt - 1,
                 started: previous.started,
                 exit: Some(&previous.exit),
@@ -170,11 +174,6 @@ fn find<'a>(containers: &'a [Instance<'a>], id: &str) -> Result<&'a Instance<'a>
 fn version(runtime_version: &str) -> String {
     let version = runtime_version.trim_start_matches("containerd://");
     format!("RuntimeName:  containerd\nRuntimeVersion:  v{version}\nRuntimeApiVersion:  v1\n")
-}
-
-fn pod_id(uid: &str) -> String {
-    let mut rng = Rng::stream(0, uid);
-    (0..4).map(|_| format!("{:016x}", rng.next_u64())).collect()
 }
 
 fn fatal(why: impl std::fmt::Display) -> ToolOutput {
@@ -235,7 +234,7 @@ fn pods(machine: &Machine, options: &Options<'_>, now: Instant) -> Result<String
     let namespace = filter(options, "namespace")?;
     let state = |pod: &Sandbox| if pod.ready { "Ready" } else { "NotReady" };
 
-    let mut pods: Vec<_> = machine.pods().map(|(uid, pod)| (pod_id(uid), pod)).collect();
+    let mut pods: Vec<_> = machine.pods().map(|(uid, pod)| (sandbox_id(uid), pod)).collect();
     pods.retain(|(id, pod)| {
         name(&pod.name)
             && namespace(&pod.namespace)
@@ -268,16 +267,18 @@ fn images(machine: &Machine, options: &Options<'_>) -> String {
 }
 
 fn logs(
+    cluster: &dyn ClusterAccess,
     instance: &Instance<'_>,
     options: &Options<'_>,
-    now: Instant,
 ) -> Result<String, ToolOutput> {
     let log = if options.has("previous") { instance.previous_log } else { Some(instance.log) };
     let name = instance.name;
     let log =
         log.ok_or_else(|| fatal(format!("previous terminated container {name} not found")))?;
     let (tail, timestamps) = (options.number("tail")?, options.has("timestamps"));
-    Ok(log.text(&LogOptions { tail, timestamps, until: Some(now), ..LogOptions::default() }))
+    let options =
+        LogOptions { tail, timestamps, until: Some(cluster.now()), ..LogOptions::default() };
+    Ok(cluster.complete_log(log).text(&options))
 }
 
 fn object<const N: usize>(fields: [(&str, Json); N]) -> Json {
@@ -311,6 +312,7 @@ fn inspect(instance: &Instance<'_>) -> String {
     ]);
 
     let info = object([
+        ("pid", i64::from(instance.pid).into()),
         ("runtimeType", "io.containerd.runc.v2".into()),
         ("sandboxID", instance.pod_id.as_str().into()),
     ]);
@@ -318,7 +320,7 @@ fn inspect(instance: &Instance<'_>) -> String {
 }
 
 fn inspect_pod(machine: &Machine, id: &str) -> Result<String, ToolOutput> {
-    let found = machine.pods().find(|(uid, _)| pod_id(uid).starts_with(id));
+    let found = machine.pods().find(|(uid, _)| sandbox_id(uid).starts_with(id));
     let (uid, pod) = found.ok_or_else(|| fatal(format!("sandbox {id:?}: not found")))?;
     let metadata = object([
         ("name", pod.name.as_str().into()),
@@ -327,7 +329,7 @@ fn inspect_pod(machine: &Machine, id: &str) -> Result<String, ToolOutput> {
     ]);
     let ip = pod.ip.filter(|_| !pod.host_network).map(|ip| ip.to_string()).unwrap_or_default();
     let status = object([
-        ("id", Json::str(pod_id(uid))),
+        ("id", Json::str(sandbox_id(uid))),
         ("metadata", metadata),
         ("network", object([("ip", Json::str(ip))])),
         ("state", if pod.ready { "SANDBOX_READY" } else { "SANDBOX_NOTREADY" }.into()),

@@ -81,11 +81,8 @@ fn select(
 /// Formats a line as `journalctl` does by default.
 pub(super) fn render(line: &JournalLine, node: &str) -> String {
     let time = shell::commands::date(line.at, "%b %d %H:%M:%S");
-    let (name, pid) = match line.is_from_systemd {
-        true => ("systemd", 1),
-        false => (line.unit.name(), 612 + 200 * line.unit as u32),
-    };
-    format!("{time} {node} {name}[{pid}]: {}\n", line.text)
+    let name = if line.is_from_systemd { "systemd" } else { line.unit.name() };
+    format!("{time} {node} {name}[{}]: {}\n", line.pid, line.text)
 }
 
 fn invalid(message: String) -> ToolOutput {

@@ -1,4 +1,5 @@
-//! `openssl`, `nc` and `telnet`, which are the containers' tools as clients outside the cluster.
+//! The containers' network tools as clients outside the cluster, or on a node: `openssl`, `nc` and
+//! `telnet`, and on a node also `ping` and the DNS clients.
 
 use base::Duration;
 use shell::ProgramAction;
@@ -6,6 +7,9 @@ use software::net::{self, Output, ToolStart};
 
 use super::{Launch, failed};
 use crate::access::EXTERNAL_CLIENT_IP;
+
+/// The number of packets after which `ping` stops, because all of a command's calls are sent at once.
+const PINGS_MAX: usize = 20;
 
 /// Runs one of the tools.
 pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
@@ -25,7 +29,16 @@ pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
             let mut output = Output::default();
             let mut after = Duration::ZERO;
             let mut next = Some((Duration::ZERO, *call));
+            let mut sent = 0;
             while let Some((pause, call)) = next {
+                if *name == "ping" && sent == PINGS_MAX {
+                    output.err += &format!(
+                        "ping: more than {PINGS_MAX} packets aren't simulated on a node; set a count with -c\n"
+                    );
+                    break;
+                }
+                sent += 1;
+
                 let call = cluster.address_shell_call(call, files);
                 let trace = cluster.complete_call(&call);
                 cluster.record_call(&call, &trace);

@@ -1,12 +1,13 @@
 //! What the tools that an administrator runs on a node have in common.
 
-use base::{Duration, Str};
+use base::{Duration, Instant, Str};
+use runtime::machine::NodeProcess;
 use runtime::node_tools::{ToolCall, ToolOutput};
-use shell::ProgramAction;
+use shell::{ProgramAction, compile};
 
 use super::{Launch, run_node_tool};
 use crate::ClusterAccess;
-use crate::workstation::node_mounts::with_stored_files;
+use crate::workstation::node_mounts::{login_node, with_stored_files};
 
 /// The output of a tool. A failure is an `Err`, so that `?` ends the tool.
 pub(super) type ToolResult = Result<ToolOutput, ToolOutput>;
@@ -17,9 +18,14 @@ pub(super) fn run_in_shell(launch: &mut Launch<'_, '_>) -> ProgramAction {
         return action;
     }
 
-    let call = ToolCall::new(launch.ask, launch.files);
-    let login = launch.files.root.as_ref().filter(|root| root.is_login);
-    let node = login.map(|root| root.hostname.clone());
+    let mut call = ToolCall::new(launch.ask, launch.files);
+    call.shell_processes = launch.ask.processes.to_vec();
+    if !matches!(launch.name, "ps" | "top" | "kill") {
+        // A search never finds the process that runs it.
+        call.shell_processes.retain(|row| row.pid != launch.ask.process.pid);
+    }
+
+    let node = login_node(launch.files).cloned();
     let output = with_stored_files(launch.cluster, launch.files, |cluster| {
         run_node_tool(cluster, node.as_ref(), &call)
     });
@@ -28,7 +34,13 @@ pub(super) fn run_in_shell(launch: &mut Launch<'_, '_>) -> ProgramAction {
         launch.cluster.workstation_mut().note_error(terminal as usize, error);
     }
 
-    let ToolOutput { out, err, status, takes, .. } = output.written(&call.cwd, launch.files);
+    let ToolOutput { out, err, status, takes, shell_kill, .. } =
+        output.written(&call.cwd, launch.files);
+    if !shell_kill.is_empty() {
+        const SCRIPT: &str = r#"printf %s "$1" >&2; s=$2; shift 2; "$@" && exit $s"#;
+        let args = [err, status.to_string()].into_iter().chain(shell_kill).map(Str::from);
+        return ProgramAction::Runs(compile(SCRIPT).expect("a constant script"), args.collect());
+    }
     ProgramAction::Ends { after: takes, out, err, status }
 }
 
@@ -54,6 +66,27 @@ pub(super) fn running_node(
 /// Returns a tool's arguments.
 pub(super) fn arguments(call: &ToolCall) -> Vec<&str> {
     call.args.iter().map(String::as_str).collect()
+}
+
+/// Returns a node's processes with those of the calling shell, ordered by PID.
+pub(super) fn processes(
+    cluster: &dyn ClusterAccess,
+    node: &str,
+    call: &ToolCall,
+) -> Vec<NodeProcess> {
+    let mut processes = cluster.node_processes(node);
+    for row in &call.shell_processes {
+        // A command that is only starting has no start time yet.
+        let started = if row.started == Instant::START { cluster.now() } else { row.started };
+        processes.push(NodeProcess::new(row.pid, row.parent, row.name.clone(), started));
+    }
+    base::sort::by_key(&mut processes, |process| process.pid);
+    processes
+}
+
+/// Returns the error for a use of a tool that the real one supports.
+pub(super) fn not_simulated(call: &ToolCall, what: &str) -> ToolOutput {
+    ToolOutput::error(format!("{}: {what} isn't simulated on a node", call.name), 1).not_simulated()
 }
 
 /// Formats a duration as systemd's and Docker's tools do, such as `5 minutes`.

@@ -212,6 +212,7 @@ impl Systemctl<'_> {
         if let Some(failure) = status.failure {
             text += &format!("    Process: ExecStart={command} ({failure})\n");
         } else if status.is_running {
+            text += &format!("   Main PID: {} ({name})\n", status.pid);
             text +=
                 &format!("     CGroup: /system.slice/{name}.service\n             └─{command}\n");
         }

@@ -27,7 +27,14 @@ fn every_name_is_in_one_row() {
 fn the_node_tools_are_those_that_containers_can_call() {
     let tools = PROGRAMS.iter().filter(|program| matches!(program.entry, Entry::NodeTool(_)));
     let names: Vec<&str> = tools.flat_map(|program| program.names).copied().collect();
-    assert_eq!(names, [&software::net::ip::NAMES[..], &runtime::node_tools::NAMES[..]].concat());
+    let callable = [
+        &software::net::ip::NAMES[..],
+        &runtime::node_tools::NAMES,
+        &node_programs::PROCESS_TOOLS,
+        &node_programs::USAGE_TOOLS,
+        &node_programs::SOCKET_TOOLS,
+    ];
+    assert_eq!(names, callable.concat());
 }
 
 #[test]

@@ -10,6 +10,7 @@ use shell::files::{NOT_DOWNLOADED, Node, WITHHELD, is_placeholder, join};
 use super::Asked;
 use super::downloads::Downloads;
 use super::journal::{Awaited, Journal, Journaled};
+use super::node_mounts::login_node;
 use crate::ClusterAccess;
 use crate::access::{ApiRequest, EtcdOperation, HOSTS_FILE, WatchId};
 
@@ -218,8 +219,9 @@ impl kubectl::Server for KubectlContext<'_, '_> {
         self.once(["close", "stream"], &mut |context| context.cluster.disconnect_stream(stream));
     }
 
-    fn is_on_node(&self) -> bool {
-        self.files.root.is_some() || self.cluster.is_terminal_on_node()
+    fn node(&self) -> Option<Str> {
+        let own = || self.cluster.is_terminal_on_node().then(|| self.cluster.control_plane_host());
+        login_node(&self.files).or_else(own).cloned()
     }
 
     fn compat(&self) -> compat::Compat {

@@ -345,6 +345,10 @@ impl Below for ProvidedFiles {
         self.recorder.is_some()
     }
 
+    fn is_derived(&self, key: &str) -> bool {
+        runtime::machine::is_derived(key)
+    }
+
     fn keeps_whole_files(&self) -> bool {
         true
     }

@@ -1,8 +1,12 @@
 //! Lends the nodes' filesystems to the terminal's shells, and gives back what they change.
+//!
+//! While a process runs on a node, its copy also has the node's derived files, such as logs and `/proc`.
+//! Their sizes account for the images and Pods, so a write fails when the node's disk is full.
 
 use std::sync::Arc;
 
 use base::{BTreeMap, Str};
+use runtime::machine::is_derived;
 use shell::files::{Mount, Root, Tree};
 use shell::{Files, Processes};
 
@@ -29,6 +33,8 @@ struct Slot {
     files: Arc<Tree>,
     /// Whether a process was using the slot when the shells last blocked.
     is_held: bool,
+    /// Whether `files` has the derived files.
+    has_derived_files: bool,
 }
 
 /// The terminal's mounts, and the volumes with the files of the nodes in use.
@@ -39,7 +45,7 @@ pub(super) struct NodeVolumes {
 
 impl Slot {
     fn new(node: Str) -> Slot {
-        Slot { node, files: Arc::default(), is_held: false }
+        Slot { node, files: Arc::default(), is_held: false, has_derived_files: false }
     }
 }
 
@@ -77,8 +83,12 @@ pub(super) fn load(cluster: &mut dyn ClusterAccess) -> NodeVolumes {
     let node = cluster.control_plane_host().clone();
     let mut mounts = Vec::new();
     if cluster.has_static_control_plane() && cluster.has_node(&node) && cluster.has_power(&node) {
+        let capacity = cluster.node_disk_room(&node);
         cluster.workstation_mut().node_mounts.slots.insert(0, Slot::new(node));
-        mounts.extend(SHARED.map(|path| mount(path, 0)));
+        mounts.extend(SHARED.map(|path| mount(path, 0, capacity)));
+    }
+    for slot in cluster.workstation_mut().node_mounts.slots.values_mut() {
+        slot.has_derived_files = false;
     }
 
     let mut volumes = vec![Arc::default(); SLOTS];
@@ -92,12 +102,9 @@ fn refresh(cluster: &mut dyn ClusterAccess, volumes: &mut [Arc<Tree>]) {
         if let Some(files) = cluster.node_files(&slot.node) {
             slot.files = files;
         }
-
-        // Every command loads the control plane's slot, so that gets cgroups only during a login.
-        if (*index > 0 || slot.is_held)
-            && let Some(machine) = cluster.container_runtime(&slot.node)
-        {
-            machine.write_cgroups(&mut slot.files, cluster.now());
+        if slot.has_derived_files {
+            cluster.catch_up_containers(&slot.node);
+            cluster.add_derived_files(&slot.node, &mut slot.files);
         }
         volumes[*index] = slot.files.clone();
     }
@@ -114,7 +121,10 @@ pub(super) fn store(cluster: &mut dyn ClusterAccess, volumes: &[Arc<Tree>]) {
         }
     }
 
-    for slot in changed {
+    for mut slot in changed {
+        if slot.has_derived_files {
+            Arc::make_mut(&mut slot.files).retain(|key, _| !is_derived(key));
+        }
         cluster.set_node_files(&slot.node, slot.files);
     }
 }
@@ -138,12 +148,32 @@ pub(crate) fn log_in(
     node: Str,
 ) -> Option<Arc<Root>> {
     let slot = with_stored_files(cluster, files, |cluster| {
-        cluster.workstation_mut().node_mounts.assign(&node)
+        let node_mounts = &mut cluster.workstation_mut().node_mounts;
+        let index = node_mounts.assign(&node)?;
+        node_mounts.slots.get_mut(&index)?.has_derived_files = true;
+        Some(index)
     })?;
-    Some(Arc::new(Root { mount: mount("", slot), hostname: node, is_login: true }))
+    let mount = mount("", slot, cluster.node_disk_room(&node));
+    Some(Arc::new(Root { mount, hostname: node, is_login: true }))
 }
 
-fn mount(path: &str, volume: usize) -> Mount {
+/// Returns the node that a shell is logged in to.
+pub(crate) fn login_node<'a>(files: &'a Files<'_>) -> Option<&'a Str> {
+    files.root.as_ref().filter(|root| root.is_login).map(|root| &root.hostname)
+}
+
+/// Adds the derived files of the node that a shell is logged in to, unless it has them.
+pub(super) fn derive_files(cluster: &mut dyn ClusterAccess, files: &mut Files<'_>) {
+    let Some(root) = files.root.as_ref().filter(|root| root.is_login) else { return };
+
+    let slot = cluster.workstation_mut().node_mounts.slots.get_mut(&root.mount.volume);
+    if let Some(slot) = slot.filter(|slot| !slot.has_derived_files) {
+        slot.has_derived_files = true;
+        with_stored_files(cluster, files, |_| {});
+    }
+}
+
+fn mount(path: &str, volume: usize, capacity: Option<u64>) -> Mount {
     let sub_path = path.trim_start_matches('/').into();
-    Mount { path: path.into(), volume, sub_path, read_only: false, memory: false, capacity: None }
+    Mount { path: path.into(), volume, sub_path, read_only: false, memory: false, capacity }
 }

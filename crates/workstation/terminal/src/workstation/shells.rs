@@ -94,6 +94,14 @@ impl Host for Shells<'_> {
         programs::overrides_shell(name, self.cluster)
     }
 
+    fn answers_for_machine(&self, words: &[String], files: &Files<'_>) -> bool {
+        programs::answers_for_node(words, self.cluster, files)
+    }
+
+    fn prepare_root(&mut self, files: &mut Files<'_>) {
+        node_mounts::derive_files(self.cluster, files);
+    }
+
     fn provides(&self, name: &str, files: &Files<'_>) -> bool {
         programs::is_installed(name, self.cluster, files)
     }

@@ -55,9 +55,9 @@ fn dispatch(call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
                 return call.print_after(LATENCY, format!("{name}\n"));
             }
         }
-        ["ps" | "ls", ..] if call.files.root.is_some() && daemon.is_none() => {
+        _ if call.files.root.is_some() && daemon.is_none() => {
             return not_simulated(
-                "a node's containers are not simulated in Docker; list them with `crictl ps`",
+                "Docker isn't simulated on a node that runs containerd; list its containers with `crictl ps`",
             );
         }
         _ => {}

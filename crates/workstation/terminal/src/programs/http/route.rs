@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - If a host is unreachable from outside, the request is retried from a Pod in the namespace,
-//!   with a notice. This makes cluster DNS names and IP addresses usable.
+//!   with a notice. This makes cluster DNS names and IP addresses usable. A node never retries.
 
 use base::{BTreeMap, Str};
 use kubectl::cx::Cx;
@@ -35,11 +35,11 @@ impl Router {
             return self.send_to_localhost(cx, url, call);
         }
 
-        // Nodes are reachable from outside, and every address is from a node, so such failures are final.
+        // Nodes are reachable from outside, and whoever is on a node means to test from there.
         let outside = self.send_from(cx, OUTSIDE, url, call.clone());
         if matches!(outside.outcome, Outcome::Answered(_) | Outcome::Reset(_))
             || outside.has_waited()
-            || address.is_some() && cx.server.is_on_node()
+            || cx.server.is_on_node()
             || is_node(cx, &address.map_or_else(|| host.clone(), |address| address.to_string()))
         {
             return outside;
@@ -64,7 +64,9 @@ impl Router {
     }
 
     fn send_to_localhost(&mut self, cx: &mut Cx<'_>, url: &str, call: &Call) -> Trace {
-        let Some(forward) = cx.home.ports.iter_mut().find(|port| port.number == call.port) else {
+        let node = cx.server.node();
+        let mut ports = cx.home.ports.iter_mut();
+        let Some(forward) = ports.find(|port| port.number == call.port && port.node == node) else {
             // The platform may publish the port.
             return self.send_from(cx, OUTSIDE, url, call.clone());
         };

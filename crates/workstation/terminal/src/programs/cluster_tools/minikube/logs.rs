@@ -2,7 +2,6 @@
 //!
 //! Known deviations:
 //! - The sections for minikube's own logs, the kernel and `describe nodes` are missing.
-//! - The sections of the control plane and kube-proxy are mostly empty.
 //! - `--follow` doesn't wait for more lines.
 
 use kubectl::failure::{Result, fail};
@@ -50,12 +49,11 @@ pub(super) fn run(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
     let options = LogOptions { tail, until: Some(call.cluster.now()), ..LogOptions::default() };
     for container in crictl::instances(&*call.cluster, &node) {
         if container.pod.namespace == "kube-system" {
-            let log = container.log.text(&options);
+            let log = call.cluster.complete_log(container.log).text(&options);
             sections.push(format!("==> {} [{:.12}] <==\n{log}", container.name, container.id));
         }
     }
     base::sort::naturally(&mut sections);
-    call.note("Most logs of the control plane and kube-proxy aren't simulated");
 
     let report = sections.join("\n");
     let Some(path) = args.text("file") else { return call.print(report) };
