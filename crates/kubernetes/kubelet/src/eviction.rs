@@ -38,10 +38,12 @@ const GRACE: i64 = 1;
 pub(crate) struct Pressure {
     memory: Option<Instant>,
     disk: Option<Instant>,
+    /// The conditions at the last check, with which the next one notices that a pressure has ended.
+    checked: PressureConditions,
 }
 
 /// The values of the `MemoryPressure` and `DiskPressure` node conditions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct PressureConditions {
     pub memory: bool,
     pub disk: bool,
@@ -140,7 +142,6 @@ impl Kubelet {
         let disk_available = disk_available + self.collect_images(disk, disk_available);
         self.machine.free = disk_available.max(0) as u64;
 
-        let before = self.agent.pressure.conditions(self.now);
         if memory_available < MEMORY_MIN {
             self.agent.pressure.memory = Some(self.now);
         }
@@ -148,6 +149,7 @@ impl Kubelet {
             self.agent.pressure.disk = Some(self.now);
         }
         let after = self.agent.pressure.conditions(self.now);
+        let before = std::mem::replace(&mut self.agent.pressure.checked, after);
         if before != after {
             self.pressure_changed(before, after);
         }
@@ -200,7 +202,8 @@ impl Kubelet {
 
         // Image garbage collection starts before disk pressure does.
         let disk_available = self.disk_available(total);
-        self.memory_available(total) >= MEMORY_MIN
+        self.agent.pressure.checked == PressureConditions::default()
+            && self.memory_available(total) >= MEMORY_MIN
             && crate::image_gc::has_room(self.config.ephemeral_storage.value(), disk_available)
             && self.machine.free == disk_available as u64
     }

@@ -489,6 +489,7 @@ impl NodeAccess for Cluster {
         self.change_kubelet(node, |kubelet| {
             kubelet.crash(now, &pod.namespace, &pod.name, container, exit_code);
         });
+        self.advance_containers(node);
     }
 
     fn load_image(&mut self, node: &str, name: &Reference, image: Option<&Arc<Image>>) {
