@@ -5,6 +5,7 @@
 //! Known deviations:
 //! - Certificates date from the start of the run, and are never rotated.
 //! - There are no `sa.key` and `sa.pub`, because ServiceAccount tokens have keyless signatures.
+//! - A key follows from its certificate's subject, so the name in etcd's peer certificate ends with `-peer`.
 //! - Components don't authenticate with these files, except to etcd.
 
 use base::{Duration, Instant};
@@ -128,9 +129,10 @@ fn add_etcd(tree: &mut Tree, node: &NodeIdentity<'_>) {
     let issuer = Some(authority.certificate.as_str());
 
     let node_ip = node.ip.to_string();
-    let member = issue(node.name, &["localhost", node.name, &node_ip, "127.0.0.1"], PEER, issuer);
-    put_pair(tree, &format!("{PKI}/etcd/server"), &member);
-    put_pair(tree, &format!("{PKI}/etcd/peer"), &member);
+    let hosts = ["localhost", node.name, &node_ip, "127.0.0.1"];
+    let peer_name = format!("{}-peer", node.name);
+    put_pair(tree, &format!("{PKI}/etcd/server"), &issue(node.name, &hosts, PEER, issuer));
+    put_pair(tree, &format!("{PKI}/etcd/peer"), &issue(&peer_name, &hosts, PEER, issuer));
 
     for (path, user) in [
         ("etcd/healthcheck-client", "kube-etcd-healthcheck-client"),
