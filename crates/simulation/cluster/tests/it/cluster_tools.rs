@@ -127,7 +127,7 @@ fn the_selected_profile_lasts_until_it_is_deleted() {
 fn minikube_collects_the_logs_of_its_node() {
     let mut terminal = Terminal::on("minikube", 0);
     terminal.succeeds("minikube logs", "==> kube-apiserver [");
-    terminal.succeeds("minikube logs 2>&1 >/dev/null", "kube-proxy aren't simulated");
+    terminal.succeeds("minikube logs", "Starting Kubernetes Scheduler");
     terminal.succeeds("minikube logs -n 1 --file=logs.txt; cat logs.txt", "==> kubelet <==");
     terminal.fails("minikube stop; minikube logs", "is stopped");
 }
