@@ -6,7 +6,7 @@
 //!
 //! Known deviations:
 //! - A request without credentials on a [`Transport::Local`] connection is `kubernetes-admin`.
-//! - The administrator keeps access without its binding, because there is no `super-admin.conf`.
+//! - The administrator keeps access without its binding, because only some clusters have a `super-admin.conf`.
 //! - Impersonation knows the verb `impersonate` alone, not those that are limited to some actions.
 //! - A user with a client certificate has no credential ID in `extra`.
 
