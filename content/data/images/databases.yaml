@@ -141,6 +141,10 @@
       Create a subdirectory under the mount point.
     created: PostgreSQL init process complete; ready for start up.
     reused: PostgreSQL Database directory appears to contain a database; Skipping initialization
+    entries: [base/, global/, pg_commit_ts/, pg_dynshmem/, pg_hba.conf, pg_ident.conf, pg_logical/, pg_multixact/, pg_notify/,
+      pg_replslot/, pg_serial/, pg_snapshots/, pg_stat/, pg_stat_tmp/, pg_subtrans/, pg_tblspc/, pg_twophase/, pg_wal/, pg_xact/,
+      postgresql.auto.conf, postgresql.conf, postmaster.opts]
+    files: {PG_VERSION: "{{major|18}}\n"}
   logs:
   - 'LOG:  listening on IPv4 address "0.0.0.0", port {{port}}'
   - "LOG:  database system is ready to accept connections"
@@ -148,6 +152,37 @@
   directories: [/var/lib/postgresql, /var/lib/postgresql/data]
   programs:
   - names: [pg_dump, pg_dumpall, pg_restore, pg_basebackup]
+    assumed: true
+    script: |
+      tool=${0##*/} connection= database= operand=
+      while [ $# -gt 0 ]; do
+        case $1 in
+          -V|--version) echo "$tool $(psql --version | cut -d ' ' -f 2-)"; exit;;
+          -[hpU]|--host|--port|--username) connection="$connection $1 $2"; shift;;
+          -[hpU]?*|--host=*|--port=*|--username=*) connection="$connection $1";;
+          -d|--dbname) database=$2; shift;;
+          --dbname=*) database=${1#*=};;
+          -[DEefFjLnNStTXZ]|--compress|--encoding|--exclude-*[!=]|--file|--format|--jobs|--role|--schema|--table)
+            case $1 in *=*) ;; *) shift;; esac;;
+          -*) ;;
+          *) operand=$1;;
+        esac
+        shift
+      done
+      case $tool in
+        pg_dump) database=${database:-$operand};;
+        pg_dumpall|pg_basebackup) database=${database:-postgres};;
+      esac
+      if [ "$tool$database" != pg_restore ]; then
+        error=$(psql $connection ${database:+-d "$database"} -w -c 'SELECT 1' 2>&1 >/dev/null) ||
+          { echo "$error" | sed "s/^psql/$tool/" >&2; exit 1; }
+      fi
+      case $tool in
+        pg_restore) echo "orrery: pg_restore isn't run, so it restores nothing." >&2;;
+        *) echo "orrery: $tool isn't run. It has logged in to the server, but writes no backup." >&2;;
+      esac
+  # What createdb, createuser and dropdb did before release 6.
+  - names: [pg_skipped]
     assumed: true
     script: pg_isready -h "${PGHOST:-localhost}" >/dev/null
   - {names: [createuser], script: pg_wrapper createuser "$@"}
@@ -266,13 +301,21 @@
       notWritable: "mysqld: Can't create/write to file '{{dir}}/is_writable' ({{why}})"
       locked: "[ERROR] [MY-012574] [InnoDB] Unable to lock ./ibdata1 error: 11"
       notEmpty: "{{=unclean:{{major}}}}"
+      entries: ["#innodb_redo/", "#innodb_temp/", auto.cnf, binlog.000001, binlog.index, ca-key.pem, ca.pem, client-cert.pem,
+        client-key.pem, ib_buffer_pool, ibdata1, ibtmp1, mysql/, mysql.ibd, performance_schema/, private_key.pem, public_key.pem,
+        server-cert.pem, server-key.pem, sys/, undo_001, undo_002, "{{$MYSQL_DATABASE}}/"]
     texts: {"unclean:5": "[ERROR] --initialize specified but the data directory has files in it. Aborting."}
     logs:
     - "[System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. port: 3306"
   - names: [mysqlimport, mysql_upgrade, mariadb-upgrade]
     assumed: true
-    runsFor: 400ms
-    output: ""
+    script: |
+      sleep 0.4; echo "orrery: ${0##*/} isn't run, so it changes no table." >&2
+  perTag:
+  - tag: "5.*"
+    dataDir:
+      entries: [auto.cnf, ib_buffer_pool, ib_logfile0, ib_logfile1, ibdata1, ibtmp1, mysql/, performance_schema/, sys/,
+        "{{$MYSQL_DATABASE}}/"]
 
 - name: mariadb
   like: mysql
@@ -285,6 +328,9 @@
       [ERROR] mariadbd: Can't lock aria control file '{{dir}}/aria_log_control' for exclusive use, error: 11
       [ERROR] InnoDB: Unable to lock ./ibdata1 error: 11
     notEmpty: ""
+    entries: [aria_log.00000001, aria_log_control, ddl_recovery.log, ib_buffer_pool, ib_logfile0, ibdata1, ibtmp1,
+      mariadb_upgrade_info, multi-master.info, mysql/, performance_schema/, sys/, undo001, undo002, undo003,
+      "{{$MARIADB_DATABASE|{{$MYSQL_DATABASE}}}}/"]
   os: Ubuntu 24.04.3 LTS
   requiredEnv:
     anyOf: [MARIADB_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD,
@@ -308,7 +354,10 @@
 - name: bitnami/mysql
   aliases: [bitnamilegacy/mysql]
   like: bitnami/mariadb
-  dataDir: {path: /bitnami/mysql/data}
+  dataDir:
+    path: /bitnami/mysql/data
+    entries: [auto.cnf, ib_buffer_pool, ibdata1, ibtmp1, mysql/, mysql.ibd, performance_schema/, sys/, undo_001, undo_002,
+      "{{$MYSQL_DATABASE}}/"]
 
 - name: mssql/server
   complete: false
@@ -350,6 +399,8 @@
     path: "{{--dbpath|/data/db}}"
     notWritable: '{"s":"E","c":"CONTROL","msg":"DBException in initAndListen, terminating","attr":{"error":"IllegalOperation: Attempted to create a lock file on a read-only directory: {{dir}}"}}'
     locked: '{"s":"E","c":"CONTROL","msg":"DBException in initAndListen, terminating","attr":{"error":"DBPathInUse: Unable to lock the lock file: {{dir}}/mongod.lock (Resource temporarily unavailable). Another mongod instance is already running on the {{dir}} directory"}}'
+    entries: [WiredTiger, WiredTiger.lock, WiredTiger.turtle, WiredTiger.wt, WiredTigerHS.wt, _mdb_catalog.wt, diagnostic.data/,
+      journal/, mongod.lock, sizeStorer.wt, storage.bson]
   logs:
   - '{"s":"I","c":"NETWORK","msg":"Waiting for connections","attr":{"port":27017}}'
   directories: [/data, /data/db]
@@ -360,8 +411,8 @@
     listens: [{port: 27017, from: [--port]}]
   - names: [mongodump, mongorestore, mongoexport, mongoimport]
     assumed: true
-    runsFor: 400ms
-    output: ""
+    script: |
+      sleep 0.4; echo "orrery: ${0##*/} isn't run, so it copies no data and writes no file." >&2
 
 - name: cassandra
   clients: [nodetool, cqlsh]
@@ -560,6 +611,7 @@
     path: /usr/share/elasticsearch/data
     notWritable: "java.nio.file.AccessDeniedException: {{dir}}/node.lock"
     locked: "java.lang.IllegalStateException: failed to obtain node locks, tried [{{dir}}]; maybe these locations are not writable or multiple nodes were started on the same data path?"
+    entries: [_state/, node.lock, nodes, snapshot_cache/]
   onSigterm: {exitCode: 143, after: 800ms}
   routes:
   - path: /

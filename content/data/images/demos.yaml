@@ -302,7 +302,7 @@
   like: mongo
 
 - name: stefanprodan/podinfo
-  knownInputs: ["*"]
+  knownInputs: [--level, --grpc-service-name, --random-delay=false, --random-error=false, --cert-path, $PODINFO_LEVEL]
   size: 18M
   cmd: [./podinfo]
   user: 100
@@ -312,7 +312,7 @@
     - {port: 9898, from: [--port, $PODINFO_PORT]}
     - {port: 9797, from: [--port-metrics]}
     - {port: 9999, from: [--grpc-port]}
-    defaultResponse: grpc
+    defaultResponse: ok
     logs:
     - '{"level":"info","msg":"Starting HTTP Server.","addr":":{{port}}"}'
     routes:
@@ -330,8 +330,10 @@
       body: |
         # HELP http_requests_total The total number of HTTP requests.
         # TYPE http_requests_total counter
-    - path: "*"
-      body: |
+    - {path: /, body: "{{=info}}"}
+    - {path: /api/info, body: "{{=info}}"}
+    texts:
+      info: |
         {"hostname":"{{host}}","version":"{{tag}}","revision":"unknown","color":"{{$PODINFO_UI_COLOR|#34577c}}","message":"{{$PODINFO_UI_MESSAGE|greetings from podinfo}}","goos":"linux","goarch":"amd64"}
   - names: [podcli]
     assumed: true

@@ -16,6 +16,12 @@ official: >
   yourls znc zookeeper consul nuxeo jenkins express-gateway java iojs rails django swarm owncloud piwik known celery
   hipache ubuntu-debootstrap ubuntu-upstart adoptopenjdk envoy
 
+# The registries that the catalog's images are published in. A copy in another one is only assumed to exist.
+publicRegistries: >
+  docker.io registry-1.docker.io registry.k8s.io k8s.gcr.io gcr.io us.gcr.io mirror.gcr.io us-docker.pkg.dev
+  us-central1-docker.pkg.dev ghcr.io quay.io public.ecr.aws mcr.microsoft.com docker.elastic.co cr.fluentbit.io
+  cr.l5d.io docker.l5d.io registry.access.redhat.com cgr.dev
+
 # The words that a tag can start with instead of a version. A later part that is one typo away from them is misspelled.
 tagWords: >
   latest stable mainline alpine slim bookworm bullseye buster stretch trixie forky sid jammy noble focal bionic xenial

@@ -308,6 +308,7 @@ why-pod-fix-probe-port = Stattdessen Port { $port } prüfen
 why-pod-force-delete = Löschen erzwingen
 why-image-loaded-but-pulled = Der Node hat dein Image, aber imagePullPolicy ist Always, der Standard für das Tag latest. Setze sie auf IfNotPresent oder pushe das Image.
 why-image-needs-secret = Das Repository ist privat, und der Pod hat keine imagePullSecrets. Nodes nutzen dein docker login nicht: Erstelle ein docker-registry-Secret für { $registry } und trage es dort ein.
+why-image-no-registry = Der Name beginnt mit { $registry }, deshalb sucht der Node dort eine Registry und findet keine. Lade das Image unter diesem Namen auf die Nodes oder pushe es in eine Registry, die sie erreichen.
 why-image-not-loaded = imagePullPolicy ist Never, und das Image liegt nur auf deinem Rechner. Lade es auf die Nodes, etwa mit kind load docker-image oder minikube image load.
 why-image-not-pushed = Das Image liegt auf deinem Rechner, aber dieses Tag wurde nie gepusht. Nodes laden aus der Registry: Führe docker push { $image } aus.
 why-image-not-restarted = Der Container nutzt einen früheren Build von { $image }, denn ein neues Image unter demselben Tag ersetzt keine Pods. Starte sie neu oder gib jedem Build ein eigenes Tag.

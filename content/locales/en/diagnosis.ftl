@@ -308,6 +308,7 @@ why-pod-fix-probe-port = Probe port { $port } instead
 why-pod-force-delete = Force-delete the Pod
 why-image-loaded-but-pulled = The node has your image, but imagePullPolicy is Always, which is the default for the tag latest. Set it to IfNotPresent, or push the image.
 why-image-needs-secret = The repository is private, and the Pod has no imagePullSecrets. Nodes don't use your docker login: create a docker-registry Secret for { $registry }, and list it there.
+why-image-no-registry = The name starts with { $registry }, so the node looks for a registry there, and finds none. Load the image onto the nodes under this name, or push it to a registry that they can reach.
 why-image-not-loaded = imagePullPolicy is Never, and the image is only on your machine. Load it onto the nodes, for example with kind load docker-image or minikube image load.
 why-image-not-pushed = The image is on your machine, but this tag was never pushed. Nodes pull from the registry: run docker push { $image }.
 why-image-not-restarted = The container runs an earlier build of { $image }, because a new image under the same tag replaces no Pods. Restart them, or give each build its own tag.

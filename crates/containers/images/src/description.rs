@@ -197,7 +197,7 @@ fn required_env(value: &Value<'_>) -> Result<RequiredEnv> {
 
 fn reference(value: &Value<'_>) -> Result<Str> {
     let name = read::text(value)?;
-    match Reference::parse(&name) {
+    match Reference::parse_with_any_digest(&name) {
         Ok(_) => Ok(name),
         Err(why) => {
             value.fail(&format!("must be an image name, such as shop/api or shop/api:v2 ({why})"))

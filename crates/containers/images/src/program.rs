@@ -171,6 +171,10 @@ pub struct DataDir {
     pub reused: Option<Str>,
     /// The paths at which the server refuses a volume while its data is on none, with the errors.
     pub refused_mounts: Option<Vec<(Str, Str)>>,
+    /// The names of the empty files in a new directory. One that ends in `/` is a directory.
+    pub entries: Option<Vec<Str>>,
+    /// The files in a new directory that have contents, by name.
+    pub files: Option<Vec<(Str, Str)>>,
 }
 
 /// A simulated database.
@@ -377,6 +381,8 @@ fn data_dir(value: &Value<'_>) -> Result<DataDir> {
         created: fields.get("created", read::text)?,
         reused: fields.get("reused", read::text)?,
         refused_mounts: fields.get("refusedMounts", read::files)?,
+        entries: fields.get("entries", |value| value.list(read::template))?,
+        files: fields.get("files", |value| value.map(read::template))?,
     };
     fields.finish(&[])?;
     Ok(data_dir)

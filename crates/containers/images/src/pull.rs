@@ -2,6 +2,7 @@
 
 use api::evidence::PullError;
 
+use crate::address::is_loopback;
 use crate::names;
 use crate::reference::Reference;
 use crate::tags::Tags;
@@ -74,6 +75,42 @@ pub fn refusal(
             Some((PullError::NoSuchTag, message))
         }
     }
+}
+
+/// Returns why a request to the registry of an image fails, if its name says that nothing is there.
+///
+/// For a registry on `localhost`, that holds until the user has pushed to it.
+pub fn connection_error(reference: &Reference) -> Option<String> {
+    let Reference { registry, repository, tag, digest, .. } = reference;
+    let port = port_of(registry);
+    let (scheme, why) = if is_loopback(registry) {
+        let scheme = if port.is_some() { "http" } else { "https" };
+        let port = port.unwrap_or(443);
+        (scheme, format!("dial tcp 127.0.0.1:{port}: connect: connection refused"))
+    } else if !registry.contains(['.', ':']) || registry.split('.').any(|label| label == "invalid")
+    {
+        ("https", format!("dial tcp: lookup {registry}: no such host"))
+    } else {
+        return None;
+    };
+
+    let manifest = if digest.is_empty() { tag } else { digest };
+    Some(format!("Head \"{scheme}://{registry}/v2/{repository}/manifests/{manifest}\": {why}"))
+}
+
+/// Returns whether a registry is one that users run on their own machine, such as `localhost:5000`.
+/// Without a port, `localhost` is only Podman's prefix for an image that is in no registry.
+pub fn is_local_registry(registry: &str) -> bool {
+    is_loopback(registry) && port_of(registry).is_some()
+}
+
+fn port_of(registry: &str) -> Option<u16> {
+    registry.rsplit_once(':')?.1.parse().ok()
+}
+
+/// Returns containerd's message for a [`connection_error`].
+pub fn unreachable(reference: &Reference, error: &str) -> String {
+    format!("{}: failed to do request: {error}", failure(reference))
 }
 
 /// Returns the start of containerd's messages.

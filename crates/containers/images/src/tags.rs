@@ -78,7 +78,7 @@ pub fn matches(pattern: &str, tag: &str) -> bool {
 }
 
 /// Returns whether `text` equals a pattern, in which a trailing `*` stands for any suffix.
-pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
+pub fn matches_wildcard(pattern: &str, text: &str) -> bool {
     glob::matches_with(Wildcards::TrailingStar, pattern, text)
 }
 

@@ -1,7 +1,6 @@
 //! A process's outgoing HTTP requests, TCP connections and DNS queries.
 //!
 //! Known deviations:
-//! - Every HTTP request opens a new connection.
 //! - Each message to a described server is routed again. Only a write detects a broken connection.
 
 use api::json::Json;
@@ -17,6 +16,7 @@ use shell::Files;
 use software::database::{is_gap, resp};
 use software::{net, stand_in};
 
+use super::limits::SOCKETS_MAX;
 use super::message::{Answer, Code, INVALID, Message};
 use super::sockets::{Connection, Kind, SocketTable, error_event};
 
@@ -77,7 +77,8 @@ impl SocketTable {
             Some(_) => Trust::Given,
             None => Trust::Public,
         };
-        self.open(message, call, Kind::Fetch)
+        call.over = message.integer("over").ok().and_then(|earlier| self.kept.remove(&earlier));
+        self.open(message, call, Kind::Fetch { keeps: message.flag("keep") })
     }
 
     /// Answers the host call that opens a TCP connection.
@@ -140,9 +141,12 @@ impl SocketTable {
                 self.events.push(lookup_event(id, name, record_type, trace));
                 None
             }
-            (Kind::Fetch, Outcome::Answered(Response::Http(response)))
+            (Kind::Fetch { keeps }, Outcome::Answered(Response::Http(response)))
                 if !self.events.is_full() =>
             {
+                if keeps {
+                    self.keep(id, trace);
+                }
                 let event = Message::event("response")
                     .with("id", id)
                     .with("status", i64::from(response.status))
@@ -150,7 +154,7 @@ impl SocketTable {
                     .with_headers(&response.headers)
                     .with_data(&response.body);
                 self.events.push(event.with("end", !is_open));
-                is_open.then_some(Kind::Fetch)
+                is_open.then_some(Kind::Fetch { keeps })
             }
             (Kind::Connecting(call), Outcome::Answered(response)) => {
                 let address = net::called(trace).map(|at| at.ip().to_string()).unwrap_or_default();
@@ -186,6 +190,14 @@ impl SocketTable {
             None => {}
         }
         true
+    }
+
+    /// Keeps the connection of a request, for a later one that names it. The oldest makes room.
+    fn keep(&mut self, id: i64, trace: &Trace) {
+        if self.kept.len() >= SOCKETS_MAX {
+            self.kept.pop_first();
+        }
+        self.kept.extend(trace.connection().map(|connection| (id, connection)));
     }
 
     fn message_answered(&mut self, id: i64, exchange: &mut Exchange, response: &Response) {

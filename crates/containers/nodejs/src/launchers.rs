@@ -6,6 +6,7 @@
 //! - nodemon doesn't watch files or read `nodemon.json`. PM2 runs one instance.
 //! - ts-node, ts-node-dev and tsx don't watch files either, and exit with their program.
 //! - A launcher runs without being installed, unless it's a development dependency that was left out.
+//!   That is an assumption.
 
 use api::json::Json;
 use base::path::base_name;
@@ -169,14 +170,30 @@ pub fn supervised(words: &[String]) -> Option<Result<Supervised, String>> {
     Some(Ok(Supervised { supervisor, words, ecosystem: is_ecosystem.then_some(environment) }))
 }
 
-/// Returns whether a project lists a package only for development, and it isn't installed.
-pub fn is_left_out(package: &str, cwd: &str, env: &Env, files: &Files<'_>) -> bool {
-    let is_installed = ancestors(cwd)
+/// Returns whether the program of a package can be found from a directory.
+fn is_installed(package: &str, cwd: &str, env: &Env, files: &Files<'_>) -> bool {
+    let has_directory = ancestors(cwd)
         .chain([GLOBAL_DIRECTORY])
         .any(|directory| files.node(&format!("{directory}/node_modules/{package}")).is_some());
     // A user who isn't root installs global packages into a directory such as `~/.npm-global`.
-    let has_own_prefix = env.get("PATH").is_some_and(|path| path.contains("npm"));
-    if is_installed || has_own_prefix {
+    has_directory || env.get("PATH").is_some_and(|path| path.contains("npm"))
+}
+
+/// Returns the package of the launcher that a command line starts, if nothing has installed it.
+pub fn uninstalled_launcher(
+    words: &[String],
+    cwd: &str,
+    env: &Env,
+    files: &Files<'_>,
+) -> Option<&'static str> {
+    // npx downloads a missing package.
+    let package = package(words).filter(|_| base_name(&words[0]) != "npx")?;
+    (!is_installed(package, cwd, env, files)).then_some(package)
+}
+
+/// Returns whether a project lists a package only for development, and it isn't installed.
+pub fn is_left_out(package: &str, cwd: &str, env: &Env, files: &Files<'_>) -> bool {
+    if is_installed(package, cwd, env, files) {
         return false;
     }
 

@@ -5,7 +5,8 @@
 //!
 //! Known deviations:
 //! - An event runs at one instant. Its network traffic and its exit wait for its CPU time, but its output doesn't.
-//! - A process uses [`limits::BASE_MEMORY`] plus the growth of its heap, and less under a limit below 64 MiB.
+//! - A process uses [`limits::BASE_MEMORY`] plus the growth of its heap, and less under a limit below 64 MiB,
+//!   which is an assumption.
 //! - A process whose stdin is a pipe starts when that ends, or after two seconds, since a read can't block.
 //! - There is no REPL, and SIGSTOP has no effect.
 
@@ -36,6 +37,7 @@ use software::server::{DefaultResponse, Requests, Server};
 
 pub use command::{Installation, Launch, begin, is_launcher, knows, script_path, unsupported};
 pub use ending::UncaughtError;
+pub use launchers::uninstalled_launcher;
 pub use limits::{Quota, Usage};
 use process::NodeProcess;
 pub use wire::{Handler, Sockets, Wire};

@@ -2,6 +2,7 @@
 //!
 //! Known deviations:
 //! - Nothing is downloaded. Any package installs, and a program finds out at its first use whether the simulator has it.
+//!   In a container, a package that it lacks is an assumption.
 //! - A new `package-lock.json` lists only the direct dependencies' ranges, and Yarn has no lock file.
 //! - After a signal, npm exits with its script's code. It uses no memory of its own.
 //! - npm has the version number and the messages of npm 10 in every image.

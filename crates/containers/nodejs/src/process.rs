@@ -41,6 +41,8 @@ const HUNG: &str = "the program computed for longer than the simulator allows wi
 const TOO_DEEP: &str = "the program reached the simulator's limit of about 270 nested calls, and \
     Node.js allows about 10,000. Unless the recursion is endless, that is Orrery's limit, not an \
     error in the program";
+const SMALL_LIMIT: &str = "the simulator assumes that Node.js fits a memory limit below 64Mi. A real \
+    process may be OOMKilled";
 const TOO_LARGE: &str = "the program needs more memory than the simulator has, so it's killed \
     as if it had reached its limit";
 
@@ -269,6 +271,9 @@ impl NodeProcess {
         self.memory = limits::idle_memory(context.resources.memory);
         if self.memory > context.resources.memory {
             return self.kill_for_memory(context);
+        }
+        if self.memory < limits::BASE_MEMORY {
+            context.report.limits.push(SMALL_LIMIT.into());
         }
         self.charge(STARTUP_CPU, context);
     }

@@ -1,8 +1,9 @@
 //! A process's connections, with the events that it has yet to handle and the traffic that it has yet to send.
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 
-use base::Str;
+use base::{BTreeMap, Str};
 use network::{Call, HttpRequest, Payload, Segment};
 
 use super::Wire;
@@ -16,6 +17,8 @@ use super::server::{Listener, Probes};
 pub struct SocketTable {
     pub listeners: Vec<Listener>,
     pub connections: Vec<Connection>,
+    /// The idle HTTP connections, each by the ID of its latest request.
+    pub kept: BTreeMap<i64, Arc<network::Connection>>,
     pub events: EventQueue,
     pub probes: Probes,
     /// Whether the latest response came from a stand-in, or lacked a feature of the real server.
@@ -47,8 +50,8 @@ pub enum Kind {
     Accepted,
     /// An HTTP request to a TCP server, with the response so far.
     RawRequest(String),
-    /// An outgoing HTTP request.
-    Fetch,
+    /// An outgoing HTTP request, with whether the client keeps its connection afterward.
+    Fetch { keeps: bool },
     /// A DNS query for this name. Without a record type, it's that of `getaddrinfo`.
     Lookup(Str, Option<network::dns::Type>),
     /// A TCP connection that is being opened with this call.
@@ -129,7 +132,7 @@ impl SocketTable {
         let Connection { id, kind, .. } = &mut self.connections[index];
         let id = *id;
         match kind {
-            Kind::Fetch | Kind::Lookup(..) | Kind::Connecting(_) => return Err("ENOTCONN"),
+            Kind::Fetch { .. } | Kind::Lookup(..) | Kind::Connecting(_) => return Err("ENOTCONN"),
             Kind::Messages(exchange) => {
                 append(&mut exchange.unsent, &data)?;
                 exchange.is_ending |= is_end;
@@ -169,6 +172,7 @@ impl SocketTable {
 
     /// Answers the host call that aborts a request or a connection.
     pub fn close(&mut self, call: &Message) -> Answer {
+        self.kept.remove(&call.integer("id")?);
         if let Some(index) = self.named(call)? {
             self.finish(index, Segment::Reset);
         }

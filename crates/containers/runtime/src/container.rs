@@ -509,6 +509,7 @@ impl Container {
         host.assumed.extend(
             tool.assumption(trace, &context.name, &context.container).map(Assumption::from),
         );
+        host.assumed.extend(self.assumption_of_own_address(&tool, trace, host));
         if let Some(url) = tool.invented_download(trace) {
             host.assumed.push(crate::guesses::assumption_of_download(context, &url).into());
             // The files that it would unpack or install are unknown.

@@ -22,6 +22,7 @@ pub mod log;
 pub mod machine;
 pub mod node_files;
 pub mod node_tools;
+pub mod packages;
 pub mod probe;
 pub mod process_table;
 pub mod program;

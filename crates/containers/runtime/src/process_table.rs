@@ -1,6 +1,7 @@
 //! A container's process table, and the shell's interface to image programs, servers and the
 //! network.
 
+mod busybox;
 mod interfaces;
 mod nodejs;
 
@@ -19,6 +20,7 @@ use super::container::{Effect, Neighbor, Settings, neighbors};
 use super::guesses;
 use super::log::Log;
 use super::node_tools::{self, ContainerCall, ToolCall, programs};
+use super::packages;
 use super::rootfs::System;
 use super::streams::Streams;
 use crate::resolve::ImageContext;
@@ -300,6 +302,7 @@ impl ContainerHost<'_> {
 impl shell::Host for ContainerHost<'_> {
     fn knows(&self, name: &str) -> bool {
         net::knows(name)
+            || packages::MANAGERS.contains(&name)
             || self.image_context.is_open
                 && matches!(name, "pgrep" | "pidof")
                 && self.runs_unknown_program()
@@ -414,11 +417,16 @@ impl shell::Host for ContainerHost<'_> {
             return Some(ProgramAction::Becomes(words));
         }
         let first = ask.words.get(1).map(String::as_str);
+        if packages::MANAGERS.contains(&name) && !self.image_context.brings(name, first) {
+            let container = &self.image_context.container;
+            return Some(packages::run(name, ask.words, container, files, self.assumed));
+        }
         if net::knows(name)
             && !self.image_context.brings(name, first)
             && !self.shadows_tool(&ask.words[0], &ask.process.cwd, files)
         {
             let ip = self.ip?;
+            self.assume_busybox_options(name, ask.words, files);
             if net::ip::NAMES.contains(&name) {
                 return Some(self.list_network(name, ask, ip, files));
             }
@@ -429,7 +437,12 @@ impl shell::Host for ContainerHost<'_> {
                 net::ToolStart::Fails(kind, err, status) => {
                     ProgramAction::Fails { kind, err, status }
                 }
-                net::ToolStart::Calls(call, tool) => self.call(ask.id, *call, tool),
+                net::ToolStart::Calls(call, mut tool) => {
+                    if let Tool::Telnet(client) = &mut tool {
+                        client.is_busybox = self.has_busybox();
+                    }
+                    self.call(ask.id, *call, tool)
+                }
                 net::ToolStart::Listens(server) => self.serve(ask.process.pid, *server, files),
                 net::ToolStart::Runs(script) => ProgramAction::Runs(script, Vec::new()),
                 net::ToolStart::Reads => ProgramAction::Reads,
@@ -447,7 +460,8 @@ impl shell::Host for ContainerHost<'_> {
         // cannot.
         let last = ask.last && ask.process.terminal == Some(0);
         let folder = ask.process.cwd.trim_end_matches('/').into();
-        let mut is_open = self.image_context.is_open || may_be_installed(name, files);
+        let is_installed = may_be_installed(name, files);
+        let mut is_open = self.image_context.is_open || is_installed;
         if !is_open
             && let Some(assumption) =
                 self.image_context.assumption_of_program(&ask.words[0], &env, files)
@@ -484,7 +498,12 @@ impl shell::Host for ContainerHost<'_> {
             invocation::ProgramAction::RunsJavaScript(source) => {
                 self.start_described_code(ask, &source, files)
             }
-            invocation::ProgramAction::Ends { takes, note, prints, code } => {
+            invocation::ProgramAction::Ends { takes, mut note, prints, code } => {
+                let is_silent = note.is_empty() && prints.is_empty() && code == 0;
+                if is_silent && is_installed && here.is_unknown_program(name) {
+                    note = format!("orrery: {name} isn't run, and is assumed to succeed.\n").into();
+                }
+
                 // The simulator's own note must not end up in a pipe or a variable.
                 ProgramAction::Ends {
                     after: takes,

@@ -13,6 +13,7 @@ use base::path::base_name;
 use base::{BTreeMap, Duration, Str};
 use images::ScenarioImage;
 use images::pull::Repository;
+pub use images::pull::{connection_error, is_local_registry};
 use images::tags::Tags;
 pub use images::{Reference, hex};
 use software::behavior::Behavior;
@@ -342,6 +343,26 @@ impl ImageRegistry {
         self.uniform.map_or((image.size, image.pull), |(pull, size)| (size, pull))
     }
 
+    /// Returns whether the image can be pulled only because the simulator assumes that it exists.
+    pub fn assumes_pull(&self, reference: &Reference) -> bool {
+        let is_guessed = match catalog().find(&reference.repository) {
+            None => true,
+            Some(_) if !catalog().has_word("publicRegistries", &reference.registry) => true,
+            // Anyone on Docker Hub can name an image like an official one, and no digest is known.
+            Some(image) => {
+                reference.registry == "docker.io"
+                    && catalog().has_word("official", &image.name)
+                    && (image.name != reference.short() || !reference.digest.is_empty())
+                    && !reference.repository.split('/').any(is_repackager)
+            }
+        };
+
+        is_guessed
+            && self.added(reference).is_none()
+            && self.stored(reference).is_none()
+            && self.refusal(&reference.full(), reference, Some(true)).is_none()
+    }
+
     /// Returns the error and containerd's message if the image cannot be pulled.
     ///
     /// `secrets` says whether the Pod has credentials for the registry, and is `None` if it has no
@@ -373,6 +394,15 @@ impl ImageRegistry {
                 has_tag: true,
                 is_private: is_private || added.is_some_and(|image| image.is_private),
             },
+            (None, _)
+                if compat.has(compat::Change::ImageNames)
+                    && let Some(error) = connection_error(reference) =>
+            {
+                if !self.pushed.has_registry(reference) {
+                    return Some((PullError::Denied, images::pull::unreachable(reference, &error)));
+                }
+                Repository::Own { has_tag: false, is_private }
+            }
             (None, known)
                 if self.pushed.owns(reference)
                     && !known.is_some_and(|image| is_published(image)) =>
@@ -405,6 +435,11 @@ impl ImageRegistry {
 /// argument: a flag, a URL or a configuration file.
 pub(crate) fn is_for_default_program(argument: &str) -> bool {
     argument.starts_with('-') || argument.contains("://") || argument.ends_with(".conf")
+}
+
+/// Returns whether an organization repackages software with scripts of its own.
+pub(crate) fn is_repackager(organization: &str) -> bool {
+    catalog().has_word("repackagers", organization)
 }
 
 fn has_tag(name: &str) -> bool {
@@ -449,12 +484,34 @@ mod tests {
             "nginx",
             "nginx:stable-alpine3.20",
             "debian:bookworm-slim",
-            "nginx@sha256:abc",
+            &format!("nginx@sha256:{}", hex("any")),
             "python:3.13-rc-slim",
             "my.registry/nginx:v77",
             "jocatalin/kubernetes-bootcamp:v2",
         ];
         there.iter().for_each(|text| refused(text, None, ""));
+    }
+
+    #[test]
+    fn a_registry_that_cannot_exist_is_unreachable() {
+        refused("localhost/shop:v1", None, "dial tcp 127.0.0.1:443: connect: connection refused");
+        refused("localhost:5000/nginx", Some(true), "Head \"http://localhost:5000/v2/nginx/");
+        refused("127.0.0.1:32000/shop", None, "connection refused");
+        refused("Jane/shop", None, "lookup Jane: no such host");
+        refused("invalid.registry.k8s.io/invalid/alpine:3.1", None, "no such host");
+    }
+
+    #[test]
+    fn a_pull_is_assumed_unless_the_image_is_known_to_be_there() {
+        let assumes =
+            |text: &str| ImageRegistry::default().assumes_pull(&Reference::parse(text).unwrap());
+        let pinned = format!("nginx@sha256:{}", hex("any"));
+        for text in ["jane/shop:1", "jane/nginx", "regsitry.k8s.io/pause:3.10", &pinned] {
+            assert!(assumes(text), "{text}");
+        }
+        for text in ["nginx", "bitnami/nginx", "registry.k8s.io/e2e-test-images/nginx", "my-app"] {
+            assert!(!assumes(text), "{text}");
+        }
     }
 
     #[test]

@@ -181,7 +181,11 @@ impl Behavior {
             } else {
                 line.fill_with(&data.unclean, port, &self.texts)
             };
-            server.data = Some(Arc::new(DataDir { path, unclean, ..DataDir::clone(&data) }));
+            let entries = data.entries.iter().map(|name| line.fill(name, port)).collect();
+            let files = data.files.iter().map(|(name, text)| (name.clone(), line.fill(text, port)));
+            let files = files.collect();
+            let data = DataDir { path, unclean, entries, files, ..DataDir::clone(&data) };
+            server.data = Some(Arc::new(data));
         }
         for (what, options) in &self.takes {
             if let Some(value) = options.iter().find_map(|name| line.value(name)) {

@@ -10,6 +10,7 @@ mod output;
 mod ping;
 mod recent_commands;
 mod source;
+mod telnet;
 mod wget;
 
 use std::sync::Arc;
@@ -43,8 +44,10 @@ pub const UNIX_SOCKET: &str = "#socket";
 pub enum Tool {
     /// curl or wget, with its working directory.
     Http(HttpClient, Str),
-    /// nc or telnet.
+    /// nc.
     Nc(Box<nc::Client>),
+    /// telnet.
+    Telnet(Box<telnet::Client>),
     /// A bash redirection to this path under `/dev/tcp`.
     Socket(String),
     /// nslookup, dig, host or getent.
@@ -119,7 +122,8 @@ pub fn begin(name: &str, ask: &Ask<'_>, ip: IpAddr, files: &mut Files<'_>) -> To
     let args: Vec<&str> = ask.words[1..].iter().map(String::as_str).collect();
     let mut begun = match name {
         "curl" | "wget" => http_client::begin(name, &args, ask, ip, files),
-        "nc" | "ncat" | "netcat" | "telnet" => nc::begin(&args, ask, ip),
+        "nc" | "ncat" | "netcat" => nc::begin(&args, ask, ip),
+        "telnet" => telnet::begin(&args, ask, ip),
         CONNECT => nc::socket(args.first().copied().unwrap_or_default(), ip),
         "ping" => ping::begin(&args, ask, ip),
         "openssl" => openssl::begin(&args, ask, ip, files),

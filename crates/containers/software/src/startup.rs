@@ -3,13 +3,14 @@
 //! Known deviations:
 //! - A lock on a data directory excludes only servers on the same node.
 //! - Inside its own Pod, a server that is bound to loopback also answers on the Pod's IP address.
+//!   A client in the same container records that as an assumption.
 
 use api::evidence::{Detail, FileError};
 use base::{Duration, Str};
 use images::address::is_loopback;
 use images::fill::{Known, fill};
 use network::{Call, IpAddr, Origin, Outcome, Payload, To, Trace};
-use shell::files::{Files, Kind, READ_ONLY, Why};
+use shell::files::{Files, Kind, READ_ONLY, User, Why};
 
 use crate::server::Server;
 
@@ -35,6 +36,10 @@ pub struct DataDir {
     pub reused: Str,
     /// The paths at which the server refuses a volume while this directory is on none, with the errors.
     pub refused_mounts: Vec<(Str, Str)>,
+    /// The names of the empty files in a new directory. One that ends in `/` is a directory.
+    pub entries: Vec<Str>,
+    /// The files in a new directory that have contents, by name.
+    pub files: Vec<(Str, Str)>,
 }
 
 /// A host that a server contacts at startup. It exits with code 1 if that fails.
@@ -62,6 +67,8 @@ impl DataDir {
             created: base::lit!("Initialized an empty data directory in {{dir}}"),
             reused: base::lit!("Found existing data in {{dir}}"),
             refused_mounts: Vec::new(),
+            entries: Vec::new(),
+            files: Vec::new(),
         }
     }
 
@@ -95,6 +102,38 @@ impl DataDir {
         }
         files.write(&marker, initial, false).map_err(|why| denied(files, why))?;
         Ok(false)
+    }
+
+    /// Creates what a new directory contains, apart from what is there, such as a restored backup.
+    fn populate(&self, files: &mut Files<'_>) -> Result<(), Why> {
+        let entries = self.entries.iter().map(|name| (name, ""));
+        let texts = self.files.iter().map(|(name, text)| (name, text.as_str()));
+        for (name, text) in entries.chain(texts) {
+            let entry = name.trim_end_matches('/');
+            let path = format!("{}/{entry}", self.path);
+            // A name can come from a variable, which may be unset or invalid.
+            if entry.is_empty() || entry.contains(['/', '\n']) || files.node(&path).is_some() {
+                continue;
+            }
+
+            make_dirs(files, &self.path)?;
+            if name.ends_with('/') {
+                files.make(&path, Kind::Dir, 0o755)?;
+            } else {
+                files.write(&path, text, false)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Like [`DataDir::populate`], for the image's own directory, which its server can always write to.
+    fn populate_in_image(&self, files: &mut Files<'_>) -> Result<(), Why> {
+        let user = std::mem::replace(&mut files.user, User::ROOT);
+        let read_only = std::mem::replace(&mut files.read_only, false);
+        let result = self.populate(files);
+        files.user = user;
+        files.read_only = read_only;
+        result
     }
 }
 
@@ -160,6 +199,12 @@ impl Server {
         let is_reused = is_volume && data.open(files, locked, &credentials)?;
         if let Some(store) = self.store.as_ref().filter(|_| is_volume && !is_reused) {
             store.schedule_init_scripts(files);
+        }
+
+        if !is_reused {
+            let written =
+                if is_volume { data.populate(files) } else { data.populate_in_image(files) };
+            written.map_err(|why| data.message(&data.denied, files.fail(&data.path, why)))?;
         }
 
         let line = if is_reused { &data.reused } else { &data.created };

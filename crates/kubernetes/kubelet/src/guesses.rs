@@ -8,6 +8,7 @@ use runtime::registry::ASSUMED_USER;
 use runtime::resolve::ImageContext;
 use runtime::resolve::description::ANNOTATION;
 use shell::files::Capability::{self, Chown, DacOverride, Setgid, Setuid};
+use software::assumption::Assumption;
 use software::server::Server;
 use software::stand_in::PublicConfig;
 
@@ -17,6 +18,8 @@ use crate::volumes;
 
 /// The highest memory limit that many applications exceed even while idle, in bytes.
 const LOW_MEMORY_MAX: i64 = 64 << 20;
+const PULL_RISK: &str = "On a real cluster, a misspelled name, or a private image without a pull \
+    Secret, gives ErrImagePull.";
 
 impl Kubelet {
     /// Returns the mount paths of a container's volumes that a program which isn't run may write to.
@@ -125,6 +128,21 @@ pub(crate) fn assumption_of_tag(context: &ImageContext) -> Option<String> {
             context.name, context.tag
         )
     })
+}
+
+/// Adds the assumption that a container's image exists. It joins the one about the image's program,
+/// so that an unknown image has one Event.
+pub(crate) fn assume_pull(assumed: &mut Vec<Assumption>, container: &str) {
+    let earlier = assumed.iter_mut().find(|assumption| assumption.unread.is_none());
+    match earlier {
+        Some(Assumption { statement, advice, .. }) => {
+            let text = advice.as_mut().unwrap_or(statement);
+            *text += &format!(" The simulator also assumes that the image exists. {PULL_RISK}");
+        }
+        None => assumed.push(Assumption::from(format!(
+            "The simulator assumes that the image of container {container} exists. {PULL_RISK}"
+        ))),
+    }
 }
 
 /// Returns the restrictions in a container's security context that nothing checks its server against.

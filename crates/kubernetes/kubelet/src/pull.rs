@@ -190,7 +190,12 @@ impl Kubelet {
         let image = &needed.name;
         let subject = needed.subject(index);
 
-        let reference = match Reference::parse(image) {
+        let parsed = if self.machine.compat.has(compat::Change::ImageNames) {
+            Reference::parse(image)
+        } else {
+            Reference::parse_with_any_digest(image)
+        };
+        let reference = match parsed {
             Ok(reference) => reference,
             Err(why) => {
                 let text = format!(
@@ -328,7 +333,9 @@ impl Kubelet {
         let needed = self.needed_image(uid, index);
         let image = needed.name.clone();
         let subject = needed.subject(index);
-        let Ok(reference) = Reference::parse(&image) else { return self.start_next(uid) };
+        let Ok(reference) = Reference::parse_with_any_digest(&image) else {
+            return self.start_next(uid);
+        };
         let times = self.agent.pull_times.remove(&(uid.clone(), index));
         let (duration, waited) = times.unwrap_or((Duration::ZERO, Duration::ZERO));
 

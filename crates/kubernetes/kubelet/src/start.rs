@@ -251,7 +251,9 @@ impl Kubelet {
         let mut settings = self.settings(uid, index, env);
         let pod = self.agent.workers[uid].pod.clone();
         let spec = container(&pod, index);
-        let Ok(reference) = Reference::parse(&spec.image) else { return self.start_next(uid) };
+        let Ok(reference) = Reference::parse_with_any_digest(&spec.image) else {
+            return self.start_next(uid);
+        };
 
         self.apply_fs_group(uid);
         self.assume_ownership(uid, index, &settings);
@@ -276,8 +278,14 @@ impl Kubelet {
             files.own.extend(etc.into_iter().flatten());
             launch.run(files)
         });
-        let Launched { program: resolved, assumed, cause } =
+        let Launched { program: resolved, mut assumed, cause } =
             launched.unwrap_or_else(|| StartError::unexplained("the sandbox is gone").into());
+        if settings.image_context.description.is_none()
+            && spec.image_pull_policy != "Never"
+            && self.machine.image_registry.assumes_pull(&reference)
+        {
+            crate::guesses::assume_pull(&mut assumed, &spec.name);
+        }
         assumed.into_iter().for_each(|assumption| self.assume_of_container(uid, assumption));
         let of_memory = crate::guesses::assumption_of_memory(&settings);
         let of_user = crate::guesses::assumption_of_user(&settings, &pod, spec);

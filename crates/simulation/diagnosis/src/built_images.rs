@@ -5,6 +5,7 @@ use api::core::v1::Pod;
 use api::evidence::PullError;
 use cluster::Cluster;
 use i18n::t;
+use runtime::registry::{connection_error, is_local_registry};
 use runtime::{Image, Reference};
 
 use crate::Finding;
@@ -44,6 +45,15 @@ pub(crate) fn pull_hint(
             }
             None => Some(t!("why-image-wrong-secret", registry)),
         };
+    }
+    let registry = &reference.registry;
+    let can_push = is_local_registry(registry) && is_unpushed(cluster, image);
+    if error == PullError::Denied && connection_error(&reference).is_some() && !can_push {
+        return Some(if is_loaded_but_pulled(cluster, finding, image) {
+            t!("why-image-loaded-but-pulled").into()
+        } else {
+            t!("why-image-no-registry", registry)
+        });
     }
     if !is_unpushed(cluster, image) {
         return None;

@@ -162,7 +162,9 @@ pub(crate) fn local_images(objects: &mut [Manifest]) -> Vec<String> {
             for container in containers.and_then(Json::as_array_mut).into_iter().flatten() {
                 let image = text_at(container, "image").to_owned();
                 let is_private = is_authors_own(&image);
+                let name_on_localhost = without_localhost(&image);
                 let is_local = match text_at(container, "imagePullPolicy") {
+                    _ if name_on_localhost.is_some() => true,
                     "Never" => true,
                     "IfNotPresent" => is_private,
                     // Only an image with a tag other than `latest` isn't pulled by default.
@@ -175,8 +177,9 @@ pub(crate) fn local_images(objects: &mut [Manifest]) -> Vec<String> {
 
                 container.set("imagePullPolicy", "IfNotPresent");
                 // Even an official name may have a tag that no registry knows.
-                if !image.contains('/') {
-                    container.set("image", format!("{LOCAL_OWNER}/{image}"));
+                if name_on_localhost.is_some() || !image.contains('/') {
+                    let name = name_on_localhost.unwrap_or(&image);
+                    container.set("image", format!("{LOCAL_OWNER}/{name}"));
                 }
                 let note = t!("drill-note-local-image", image);
                 notes.extend((!notes.contains(&note)).then_some(note));
@@ -184,6 +187,12 @@ pub(crate) fn local_images(objects: &mut [Manifest]) -> Vec<String> {
         }
     }
     notes
+}
+
+/// Returns the rest of an image's name, if its registry is on the author's own machine.
+fn without_localhost(image: &str) -> Option<&str> {
+    let (registry, name) = image.split_once('/')?;
+    matches!(registry.split(':').next(), Some("localhost" | "127.0.0.1")).then_some(name)
 }
 
 /// Rewrites the node labels that workloads require and no node has. Returns a note for each.

@@ -98,6 +98,10 @@ changes! {
     /// The API server refuses ambiguous IP addresses and CIDRs, a Pod's own `overhead`, and invalid
     /// values in the fields of recent feature gates.
     StrictValidation since R7,
+    /// An image's digest has to be whole, and a registry on `localhost` has only what was pushed to it.
+    ImageNames since R7,
+    /// The terminal's package managers fail for a package whose program it lacks.
+    TerminalPackages since R7,
 }
 
 const _: () = assert!(Change::ALL.len() <= u64::BITS as usize, "`Compat` has a bit per change");

@@ -42,7 +42,6 @@ const ALL_OF_F14BD5C7: Fixtures = Fixtures {
 
 /// Submissions that depend on an earlier behavior. The second field of a line names its [`Change`].
 const BEFORE_CHANGES: &[&str] = &[
-const BEFORE_CHANGES: [&str; 5] = [
     include_str!("../../../../tests/compat/6a373d20/change-submissions.txt"),
     include_str!("../../../../tests/compat/f14bd5c7/change-submissions.txt"),
     include_str!("../../../../tests/compat/d3f79be5/change-submissions.txt"),

@@ -65,6 +65,8 @@ pub struct Invocation<'a, 'f> {
     pub may_assume_build: bool,
     /// Whether every build is only assumed, as in the releases without a builder.
     pub assumes_every_build: bool,
+    /// Whether a push reaches every registry, even `localhost`, as before release 7.
+    pub reaches_every_registry: bool,
 }
 
 impl Engine {

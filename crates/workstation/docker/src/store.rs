@@ -143,6 +143,12 @@ impl Store {
     pub fn fetch(&self, reference: &Reference, is_logged_in: bool) -> Result<Arc<Image>> {
         let full = reference.full();
         match self.registry.refusal(familiar(&full), reference, is_logged_in.then_some(true)) {
+            Some((PullError::Denied, _))
+                if !self.registry.pushed.has_registry(reference)
+                    && let Some(error) = runtime::registry::connection_error(reference) =>
+            {
+                Err(error.into())
+            }
             Some((PullError::Denied, _)) => Err(Error::missing_object(format!(
                 "pull access denied for {}, repository does not exist or may require 'docker login'",
                 familiar(&repository_name(reference))

@@ -7,8 +7,8 @@ mod examples;
 mod ingress_manifest;
 
 pub use examples::example;
-pub use ingress_manifest::IngressManifest;
 pub(crate) use examples::example_kustomization;
+pub use ingress_manifest::IngressManifest;
 
 use api::Json;
 use api::selector::Selector;

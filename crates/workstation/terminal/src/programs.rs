@@ -17,6 +17,7 @@ mod kernel_tools;
 mod network_tools;
 mod node_js;
 mod node_tools;
+mod packages;
 mod problems;
 mod ps;
 mod signals;
@@ -87,6 +88,7 @@ const PROGRAMS: &[Program] = &[
     Program::action(&["less", "more"], editor::run_pager),
     Program::action(&["openssl", "nc", "netcat", "telnet"], network_tools::run)
         .lookup(Lookup::AfterShell),
+    Program::action(&runtime::packages::MANAGERS, packages::run),
     Program::action(&["ssh"], ssh::run),
     Program::action(&["scp"], ssh::run_scp),
     Program::action(&["su"], ssh::run_su).lookup(Lookup::OnNode),
@@ -345,7 +347,10 @@ pub(crate) fn launch(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
         Some(Entry::NodeTool(_)) => Some(node_tools::run_in_shell(launch)),
         None => None,
     };
-    action.or_else(|| node_js::reject_package_program(launch)).or_else(|| launch_session(launch))
+    action
+        .or_else(|| node_js::reject_package_program(launch))
+        .or_else(|| launch_session(launch))
+        .or_else(|| packages::reject_refused_program(launch))
 }
 
 /// Starts a command as a [`Session`], which also handles a bare `get` and the hints for missing programs.

@@ -54,6 +54,8 @@ pub struct Workstation {
     pub printed: Vec<TerminalOutput>,
     /// The commands that have run.
     pub invocations: InvocationLog,
+    /// The programs of the packages that couldn't be installed.
+    pub(crate) refused_programs: base::BTreeSet<Str>,
     /// The container engine, once a command has used it.
     pub docker: Option<Shared<docker::Engine>>,
     docker_wake: Option<(Instant, sim::Ticket)>,

@@ -36,7 +36,7 @@ class Server extends http.Server {
 const https = {
   Agent: callable(Agent),
   Server: callable(Server),
-  globalAgent: new Agent({ keepAlive: true }),
+  globalAgent: http._globalAgent(Agent),
   /** @param {any[]} args */
   createServer: (...args) => new Server(...args),
 };

@@ -35,6 +35,10 @@ export function adaptToVersion(version) {
     if (major < since) names.split(" ").forEach((name) => Reflect.deleteProperty(owner, name));
   }
 
+  if (major < 19) {
+    for (const module of ["http", "https"]) builtin(module).globalAgent.keepAlive = false;
+  }
+
   // Libraries read this to tell where they run, so a placeholder would stop them.
   if (major >= 21) {
     defineLazy(globalThis, "navigator", () => ({

@@ -246,7 +246,7 @@ impl Project {
 
         if !unsupported.is_empty() {
             notes += &format!(
-                "orrery: the simulator doesn't have {}. A program runs only until it uses a missing package.\n",
+                "orrery: the simulator doesn't have {}, and assumes that the installation works. A program runs only until it uses a missing package.\n",
                 unsupported.join(", ")
             );
         }

@@ -7,8 +7,9 @@
 use std::sync::Arc;
 
 use base::Instant;
-use network::{IpAddr, Outcome, Protocol, Response, Trace};
+use network::{HopKind, IpAddr, Outcome, Protocol, Response, Trace};
 use shell::{Basis, Ended};
+use software::assumption::Assumption;
 use software::database::{is_denied, is_gap, is_missing_object};
 use software::invocation::ProcessEnv;
 use software::net::Tool;
@@ -133,7 +134,7 @@ impl Container {
             },
             Outcome::Answered(Response::Text(text)) => match tool {
                 _ if is_own_guess || *text == stand_in::NO_DATABASE => invented,
-                Tool::Nc(..) if text.is_empty() => invented,
+                Tool::Nc(..) | Tool::Telnet(..) if text.is_empty() => invented,
                 Tool::Asks(ask) if is_gap(text) || ask.inspects_server() && !is_denied(text) => {
                     let query = ask.verb().map_or("a query".into(), |it| format!("the query {it}"));
                     Basis::Guess(
@@ -155,6 +156,35 @@ impl Container {
                 Basis::Guess(base::lit!("a port of a program that the simulator doesn't run"))
             }
             _ => Basis::Fact,
+        })
+    }
+
+    /// Returns an assumption if a client has reached the container's loopback server on the Pod's IP address.
+    pub(super) fn assumption_of_own_address(
+        &self,
+        tool: &Tool,
+        trace: &Trace,
+        host: &Host<'_>,
+    ) -> Option<Assumption> {
+        // A database client that uses a Unix socket is simulated as such a connection.
+        let is_tcp_client = matches!(tool, Tool::Http(..) | Tool::Nc(..) | Tool::Telnet(..));
+        let at = trace.place.as_ref()?.at;
+        if !is_tcp_client || Some(at.ip()) != host.ip || !trace.connected() {
+            return None;
+        }
+
+        let is_from_pod_ip = trace
+            .hops
+            .iter()
+            .any(|hop| matches!(hop.what, HopKind::Arrive { client, .. } if client == at.ip()));
+        let is_loopback = self.servers().any(|server| server.loopback.contains(&at.port()));
+        (is_from_pod_ip && is_loopback).then(|| {
+            Assumption::from(format!(
+                "The simulator lets container {} reach port {} on the Pod's IP address. The server listens \
+                 only on 127.0.0.1, so a real cluster refuses that connection.",
+                self.set.image_context.container,
+                at.port()
+            ))
         })
     }
 

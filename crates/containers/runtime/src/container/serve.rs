@@ -3,17 +3,20 @@
 use std::sync::Arc;
 
 use base::Instant;
-use network::{HttpRequest, Payload, Protocol, Reply};
+use network::{HttpRequest, Payload, Protocol, Reply, Response};
 use shell::files::{Files, User};
 use shell::report::ErrorReport;
 use software::database::DbProtocol;
 use software::net::{Tool, received_text};
 use software::server::{BatchCache, DefaultResponse, RequestContext, Requests, Row, Server};
-use software::stand_in::Subject;
+use software::stand_in::{self, Subject};
 
 use super::{Container, Host, Process};
 use crate::process_table::{NO_COMMAND, ScheduledCall};
 use crate::rootfs::RootFs;
+
+const UNKNOWN_PATH: &str = "the simulator doesn't know every path of the server, and has answered a \
+    request for another one with 200. The real server may respond differently, such as with 404.";
 
 impl Container {
     /// Handles the requests, passing each reply to `take`. Returns `false` if the container isn't
@@ -81,8 +84,14 @@ impl Container {
         };
         let route = server.costly_route(requests.payload, &cx);
         let cost = route.and_then(|row| row.cost).unwrap_or(server.cost);
+        let guesses_paths = matches!(server.says, DefaultResponse::Fine)
+            && !server.is_stand_in
+            && set.image_context.is_product();
         for _ in 0..requests.count {
             let mut reply = server.answer(requests.payload, &mut cx);
+            if guesses_paths && is_invented(&reply) {
+                cx.assume(UNKNOWN_PATH);
+            }
             if matches!(requests.payload, Payload::Http(_)) {
                 let wait = self.cpu.get_or_insert_default().serve(host.now, cost, cpu_share);
                 if let Reply::Respond { after, .. }
@@ -212,4 +221,10 @@ impl Container {
             }
         }
     }
+}
+
+/// Returns whether a reply is marked as a stand-in's.
+fn is_invented(reply: &Reply) -> bool {
+    let Reply::Respond { response: Response::Http(response), .. } = reply else { return false };
+    response.header(stand_in::HEADER).is_some()
 }

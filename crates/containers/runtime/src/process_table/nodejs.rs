@@ -43,6 +43,7 @@ impl ContainerHost<'_> {
         installation.is_server = is_main && !context.runs_to_completion;
         installation.is_exec = ask.process.terminal != Some(0);
 
+        let may_be_installed = installation.has_unknown_files;
         let is_watched = installation.is_exec || ask.open;
         let mut gap_notes = String::new();
         let result = nodejs::begin(
@@ -52,8 +53,16 @@ impl ContainerHost<'_> {
             self.launches,
             &mut gap_notes,
         );
+        let container = &context.container;
         for note in gap_notes.lines() {
             self.streams.note_error(ErrorReport::gap_note(note));
+            let note = note.trim_start_matches("orrery: ");
+            self.assumed.push(format!("In container {container}, {note}").into());
+        }
+
+        let is_running = matches!(result, Ok(ProgramAction::Spawns | ProgramAction::Becomes(_)));
+        if is_running && !may_be_installed {
+            self.assume_launcher(words, ask, files);
         }
 
         match result {
@@ -65,6 +74,19 @@ impl ContainerHost<'_> {
                 self.log.print(self.now, &nodejs::unsupported(&feature));
                 None
             }
+        }
+    }
+
+    /// Records an assumption if a command is a launcher, such as nodemon, that the image lacks.
+    fn assume_launcher(&mut self, words: &[String], ask: &Ask<'_>, files: &Files<'_>) {
+        let env = ask.process.environment();
+        if let Some(package) = nodejs::uninstalled_launcher(words, &ask.process.cwd, &env, files) {
+            let container = &self.image_context.container;
+            let statement = format!(
+                "The simulator runs {package} in container {container}, although nothing has installed it. A \
+                 real container wouldn't find the program."
+            );
+            self.assumed.push(statement.into());
         }
     }
 

@@ -40,6 +40,12 @@ impl Pushed {
         !self.repositories.is_empty() && self.repositories.contains(&repository_name(reference))
     }
 
+    /// Returns whether something was pushed to any repository of a reference's registry.
+    pub fn has_registry(&self, reference: &Reference) -> bool {
+        let mut registries = self.repositories.iter().filter_map(|name| name.split('/').next());
+        registries.any(|registry| reference.registry == registry)
+    }
+
     /// Returns whether a name is the user's, so that it exists only if it was pushed.
     pub fn owns(&self, reference: &Reference) -> bool {
         let name = manifest_name(reference);

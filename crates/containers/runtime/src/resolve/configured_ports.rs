@@ -5,7 +5,7 @@
 //! therefore still fails.
 //!
 //! Known deviations:
-//! - The server also keeps its default ports.
+//! - The server also keeps its default ports. The assumption says so.
 
 use api::core::v1::{Container, PodSpec};
 use base::Str;
@@ -77,7 +77,7 @@ pub(super) fn add(
     if !added.is_empty() {
         let statement = format!(
             "The simulator doesn't interpret the configuration of container {}, and assumes that it listens on \
-             port {}, which the configuration mentions.",
+             port {}, which the configuration mentions, and still on its default ports.",
             context.container,
             added.join(" and ")
         );

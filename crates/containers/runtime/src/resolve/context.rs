@@ -21,7 +21,7 @@ use crate::guesses::is_runtime_path;
 use crate::node_tools::KUBECTL;
 use crate::program::{Program, quoted};
 use crate::registry::catalog::catalog;
-use crate::registry::{Image, ImageRegistry, Reference};
+use crate::registry::{Image, ImageRegistry, Reference, is_repackager};
 use crate::rootfs;
 use crate::spec::{container_of, handler_words};
 
@@ -100,7 +100,7 @@ impl ImageContext {
     /// Creates the context for the container at `index`, counting init containers first.
     pub fn new(image_registry: &ImageRegistry, pod: &PodSpec, index: usize) -> ImageContext {
         let spec = container_of(pod, index);
-        let (image, short, tag) = match Reference::parse(&spec.image) {
+        let (image, short, tag) = match Reference::parse_with_any_digest(&spec.image) {
             Ok(reference) => {
                 let image = image_registry.find(&reference).clone();
                 match image.built.clone().filter(|built| !built.base_name.is_empty()) {
@@ -115,7 +115,7 @@ impl ImageContext {
         let ports = own_ports(pod, spec);
         let is_probed = spec.readiness_probe.is_some() || spec.liveness_probe.is_some();
         let may_end = matches!(pod.restart_policy.as_str(), "Never" | "OnFailure");
-        let is_repackaged = short.split('/').any(|part| catalog().has_word("repackagers", part));
+        let is_repackaged = short.split('/').any(is_repackager);
 
         ImageContext {
             is_open: image.open || is_repackaged,

@@ -47,7 +47,7 @@ impl ImageContext {
     fn find<'a>(&self, image: &'a Image, name: &str, line: &Line<'_>) -> Option<&'a Behavior> {
         if !self.compat.has(compat::Change::StrictSql)
             && is_among(name, "createdb createuser dropdb")
-            && let Some(assumed) = find(image, "pg_dump", line)
+            && let Some(assumed) = find(image, "pg_skipped", line)
         {
             return Some(assumed);
         }

@@ -2,6 +2,8 @@
 
 use shell::Files;
 
+use crate::packages::MANAGERS;
+
 /// Tools that BusyBox, Debian or most server images have, and that the shell doesn't implement.
 const UNSIMULATED: &[&str] = &[
     "addgroup",
@@ -63,7 +65,9 @@ pub fn is_unsimulated(name: &str) -> bool {
 ///
 /// The programs of a package are known only if the shell implements them.
 pub fn may_be_installed(name: &str, files: &Files<'_>) -> bool {
-    let is_simulated = |name: &str| shell::commands::knows(name) || software::net::knows(name);
+    let is_simulated = |name: &str| {
+        shell::commands::knows(name) || software::net::knows(name) || MANAGERS.contains(&name)
+    };
     let mut programs = shell::files::below(files.own, "usr/bin/");
     !is_simulated(name)
         && programs.any(|(program, node)| {

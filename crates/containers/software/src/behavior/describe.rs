@@ -174,6 +174,8 @@ fn describe_storage(server: &mut Server, program: &Program) {
     replace(&mut data.created, &stated.created);
     replace(&mut data.reused, &stated.reused);
     replace(&mut data.refused_mounts, &stated.refused_mounts);
+    replace(&mut data.entries, &stated.entries);
+    replace(&mut data.files, &stated.files);
 
     if let Some(store) = &mut server.store {
         replace(&mut Arc::make_mut(store).folder, &stated.path);

@@ -380,6 +380,11 @@ fn switches(word: &str, found: Option<(&Str, Option<&str>)>) -> Vec<String> {
 }
 
 impl Ask {
+    /// Returns whether the client is `psql`.
+    pub(crate) fn is_psql(&self) -> bool {
+        self.client.names.iter().any(|name| name == "psql")
+    }
+
     /// Returns the network call for this request.
     pub fn call(&self, from: Origin) -> Call {
         let to = self.host.parse().map_or_else(|_| To::Name(self.host.clone()), To::Ip);

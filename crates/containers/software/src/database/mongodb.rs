@@ -1,8 +1,10 @@
 //! Simulates MongoDB collections. Documents are stored as text.
 //!
 //! Known deviations:
-//! - Filters support only exact field equality, with no query operators. Node.js drivers evaluate
-//!   their own commands, and only they have to log in.
+//! - Filters support only exact field equality, and a query operator is an error. Node.js drivers
+//!   evaluate their own commands.
+//! - Only those drivers have to log in. Other credentials of the shell are an assumption.
+//! - Administrative commands succeed without an effect, which is an assumption too.
 
 use base::Rng;
 use network::{LoginError, Refusal};
@@ -14,6 +16,13 @@ use crate::server::RequestContext;
 /// The file in the data directory that shows that a command has created a user.
 const USERS_MARKER: &str = ".users";
 
+const UNCHECKED_LOGIN: &str = "orrery: the simulated database doesn't check the credentials of \
+    mongosh. A real one refuses a wrong password, and any access to data without a login.";
+const SKIPPED_COMMAND: &str = "orrery: the simulated database has answered an administrative \
+    command with ok, without running it. It has no replica sets, shards or roles.";
+/// The commands with which probes ask whether the server is up. They need no login.
+const HEALTH_CHECKS: [&str; 4] = ["ping", "hello", "isMaster", "ismaster"];
+
 /// The fields of a document, each with its value as written.
 type Document = Vec<(String, String)>;
 
@@ -21,6 +30,12 @@ pub fn answer(store: &Store, question: &Question, at: &mut RequestContext<'_>) -
     if let Some(mut exchange) = Exchange::read(question, "mongodb", at) {
         answer_driver(store, question, &mut exchange, at);
         return exchange.reply.to_string();
+    }
+
+    let root = store.setting("user").find_map(|line| line.split_once(' '));
+    let is_root = root.is_none_or(|root| root == (&question.user, &question.password));
+    if !is_root && (!question.user.is_empty() || !is_health_check(&question.text)) {
+        at.assume(UNCHECKED_LOGIN);
     }
 
     let database = if question.database.is_empty() { "test" } else { &question.database };
@@ -43,6 +58,10 @@ pub fn answer(store: &Store, question: &Question, at: &mut RequestContext<'_>) -
         }
     }
     out
+}
+
+fn is_health_check(text: &str) -> bool {
+    text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| HEALTH_CHECKS.contains(&word))
 }
 
 /// Checks a driver's login, and reads or replaces the collection that its request names.
@@ -201,7 +220,12 @@ fn call(
             let _ = at.files.write(&format!("{}/{USERS_MARKER}", store.folder), "", false);
             Ok("{ ok: 1 }".into())
         }
-        ["rs" | "sh" | "db", _] => Ok("{ ok: 1 }".into()),
+        ["rs" | "sh" | "db", _] => {
+            if !is_health_check(line) {
+                at.assume(SKIPPED_COMMAND);
+            }
+            Ok("{ ok: 1 }".into())
+        }
         ["db", collection, method] => {
             let file = format!("{}/{database}.{collection}.wt", store.folder);
             call_collection(collection, &file, method, arguments, at)
@@ -222,6 +246,12 @@ fn call_collection(
     let mut documents: Vec<Document> = text.lines().map(fields).collect();
     let count_before = documents.len();
     let filter = fields(cut(arguments, ',')[0]);
+    let has_operator = filter.iter().any(|(name, value)| {
+        name.starts_with('$') || value.starts_with('{') && value.contains('$')
+    });
+    if has_operator && !method.starts_with("insert") {
+        return Err("orrery: the simulated mongosh has no query operators.".into());
+    }
     let is_match = |document: &&Document| filter.iter().all(|field| document.contains(field));
 
     let answer = match method {

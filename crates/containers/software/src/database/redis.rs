@@ -60,18 +60,11 @@ pub fn answer(
         };
         // Drivers send INFO whenever they connect, but only a user reads this part of it.
         if words.first().is_some_and(|name| name.eq_ignore_ascii_case("info")) {
-            assume(NO_REPLICAS, at);
+            at.assume(NO_REPLICAS);
         }
         out += &execute(store, &words, &question.password, at)?.show(question.pretty);
     }
     Ok(out)
-}
-
-/// Records a note as an assumption, once for each container.
-fn assume(note: &'static str, at: &mut RequestContext<'_>) {
-    if !at.unenforced.contains(&note) {
-        at.unenforced.push(note);
-    }
 }
 
 /// Returns the lines of `INFO` that identify the server. They agree with its `--version`.
@@ -174,7 +167,7 @@ fn execute(
     if let Some((host, port)) = leader.and_then(|leader| leader.split_once(' '))
         && !is_local
     {
-        assume(FORWARDS, at);
+        at.assume(FORWARDS);
         return Err((host.into(), port.trim().parse().unwrap_or(6379)));
     }
     if is_locked(store, password) && name != "auth" {

@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - There is no binary log. A replica polls its source every second and copies all databases if
-//!   anything differs, so log positions are ignored and writes to the replica are lost.
+//!   anything differs, so log positions are ignored and writes to the replica are lost. An assumption says so.
 //! - After a restart, replication resumes when the replica accepts its first connection.
 //! - A backup is a tar archive.
 

@@ -4,7 +4,7 @@
 //! - There are no views, triggers, procedures, common table expressions or window functions.
 //! - Foreign keys, `CHECK` constraints, PostgreSQL's enums, locks and privileges are not enforced, and
 //!   PostgreSQL's sequences skip the IDs in use. Each is logged and reported as an assumption.
-//! - A transaction of `psql` or `mysql` ends with the text that they send at once.
+//! - A transaction of `psql` or `mysql` ends with the text that they send at once, with an assumption.
 //! - SQL that doesn't parse may be valid, so it's reported as a limit of the simulator.
 
 mod accounts;
@@ -202,7 +202,7 @@ impl<'a, 'b> Session<'a, 'b> {
     /// Reports that the server goes on although the real one would behave differently.
     fn note_gap(&mut self, note: &'static str) {
         self.log(note.into());
-        self.record(note);
+        self.cx.assume(note);
         self.cx.gap_note = Some(note);
     }
 
@@ -238,6 +238,10 @@ impl<'a, 'b> Session<'a, 'b> {
                 Ok(outcome) => out += &self.show(&outcome, question),
                 Err(why) => return format!("{out}{WORD}{}\n", self.words(&why, text.trim())),
             }
+        }
+
+        if is_in_transaction {
+            self.assume(unenforced::OPEN_TRANSACTION);
         }
         out
     }

@@ -2,7 +2,8 @@
 //!
 //! Known deviations:
 //! - There is no progress meter, and transfers never run in parallel.
-//! - Client certificates aren't sent.
+//! - Client certificates aren't sent. With `--cacert`, every issuer is trusted, which a container
+//!   records as an assumption.
 //! - In a container, `--connect-timeout` also limits the wait for the response.
 
 mod body;
@@ -66,6 +67,8 @@ pub struct Curl {
     trust: Trust,
     /// The contents of the file that `--cacert` names.
     authorities: Option<Str>,
+    /// Whether it was given a CA other than the cluster's.
+    pub(super) has_own_authority: bool,
     /// The `--resolve` entries, each as `name:port:address`.
     resolve: Vec<String>,
     /// The `--connect-to` entries, each as `host:port:host:port`.
@@ -256,7 +259,10 @@ impl Curl {
             "m" => self.limits.total = TimeLimits::parse(value),
             "connect-timeout" => self.limits.connect = TimeLimits::parse(value),
             "k" => self.trust = Trust::AnyCertificate,
-            "cacert" | "capath" if self.trust == Trust::Public => self.trust = Trust::Given,
+            "cacert" | "capath" if self.trust == Trust::Public => {
+                self.trust = Trust::Given;
+                self.has_own_authority = !value.ends_with("/serviceaccount/ca.crt");
+            }
             "connect-to" => self.connect_to.push(value.into()),
             "max-redirs" => self.redirects_max = value.parse().unwrap_or(u8::MAX),
             "output-dir" => self.directory = format!("{}/", value.trim_end_matches('/')),

@@ -3,7 +3,7 @@
 //! Known deviations:
 //! - Nothing can be changed. With `NET_ADMIN`, an attempt says so.
 //! - There are no link-local addresses, neighbors or counters, and only the main routing table.
-//! - BusyBox's `ip` has iproute2's options.
+//! - BusyBox's `ip` has iproute2's options. An assumption names one that the real one lacks.
 
 mod output;
 mod stack;

@@ -1,9 +1,10 @@
-//! Simulates nc, telnet and bash's `/dev/tcp` redirections.
+//! Simulates nc and bash's `/dev/tcp` redirections.
 //!
 //! Known deviations:
 //! - A listener needs its whole response before it listens. Its stdin must be closed, and a program
 //!   given with `-e` runs before the connection and cannot read from it.
-//! - The options of BusyBox's nc, OpenBSD's nc and Ncat are accepted under every name.
+//! - The options of BusyBox's nc, OpenBSD's nc and Ncat are accepted under every name. In BusyBox
+//!   and Alpine, an assumption names one that the real nc lacks.
 //! - `-lU` creates a file that stands for the socket, and nothing can connect to it.
 //! - A client's source port can't be chosen, and it tries at most [`PORTS_MAX`] ports, in order.
 
@@ -145,7 +146,7 @@ fn begin_client(options: &Options<'_>, ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
         );
     }
     ports.reverse();
-    let port = ports.pop().unwrap_or(if ask.words[0].ends_with("telnet") { 23 } else { 0 });
+    let port = ports.pop().unwrap_or(0);
 
     let payload = match ask.stdin.filter(|text| !options.only_connects && !text.is_empty()) {
         Some(text) => http(text).unwrap_or_else(|| match options.sends_crlf {
@@ -174,7 +175,7 @@ fn begin_client(options: &Options<'_>, ask: &Ask<'_>, ip: IpAddr) -> ToolStart {
     ToolStart::Calls(call, Tool::Nc(Box::new(client)))
 }
 
-fn first_port(word: &str) -> Option<u16> {
+pub(super) fn first_port(word: &str) -> Option<u16> {
     port_range(word)?.next()
 }
 
@@ -228,14 +229,9 @@ impl Client {
         let Client { host, port, .. } = self;
         let fails = |error: String| (String::new(), error, i32::from(!self.has_connected));
         match &trace.outcome {
-            Outcome::Answered(response) => {
-                let text = match response {
-                    Response::Http(response) => raw(response, false),
-                    Response::Text(text) => text.to_string(),
-                    _ => String::new(),
-                };
+            Outcome::Answered(_) => {
                 let diagnostics = self.is_verbose.then(|| format!("{host} ({host}:{port}) open\n"));
-                (text, diagnostics.unwrap_or_default(), 0)
+                (response_text(&trace.outcome), diagnostics.unwrap_or_default(), 0)
             }
             _ if trace.connected() => (String::new(), String::new(), 0),
             Outcome::Unresolved { .. } => fails(format!("nc: bad address '{host}'\n")),
@@ -252,6 +248,15 @@ impl Client {
         self.has_connected |= trace.connected();
         self.port = self.remaining.pop()?;
         Some((PAUSE_MIN, Call { port: self.port, ..self.template.clone()? }))
+    }
+}
+
+/// Returns what the server has sent.
+pub(super) fn response_text(outcome: &Outcome) -> String {
+    match outcome {
+        Outcome::Answered(Response::Http(response)) => raw(response, false),
+        Outcome::Answered(Response::Text(text)) => text.to_string(),
+        _ => String::new(),
     }
 }
 

@@ -3,7 +3,7 @@
 //!
 //! Known deviations:
 //! - Printed certificates are regenerated from the names and dates that the simulator stores.
-//! - With `-CAfile`, every issuer is trusted and the file is not read.
+//! - With `-CAfile`, every issuer is trusted and the file is not read. A note says so if that decides.
 
 mod questions;
 
@@ -17,6 +17,8 @@ use pki::{AlternativeName, CERTIFICATE, Name, Terms};
 use super::output::reason;
 use super::*;
 
+const UNREAD_AUTHORITIES: &str = "orrery: the simulator doesn't read -CAfile, and assumes that it has the certificate's issuer.\n";
+
 /// The options of `s_client`.
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -24,7 +26,7 @@ pub struct Client {
     /// Whether to print every certificate in the chain (`-showcerts`).
     shows_all: bool,
     /// Whether `-CAfile` was given.
-    trusts: bool,
+    pub(super) trusts: bool,
 }
 
 /// Starts an openssl subcommand.
@@ -115,7 +117,9 @@ impl Client {
         out += &format!("subject={}\nissuer={}\n---\n", leaf.subject, leaf.issuer);
         out += "New, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\n";
         out += &format!("Verify return code: {}\n---\n", self.verdict(leaf, now));
-        (out, String::new(), 0)
+
+        let note = if self.trusts && !leaf.trusted { UNREAD_AUTHORITIES } else { "" };
+        (out, note.into(), 0)
     }
 
     /// Returns the verify return code for a certificate chain. Hostnames are not checked.

@@ -3,6 +3,7 @@
 use network::dns::Type;
 
 use super::*;
+use crate::database::is_denied;
 
 impl Tool {
     /// Returns the tool's next call and the delay before it, if there is one.
@@ -22,23 +23,17 @@ impl Tool {
     ///
     /// `image` is the last path segment of the image's name, and `container` the container's name.
     pub fn assumption(&self, trace: &Trace, image: &str, container: &str) -> Option<String> {
-        let Tool::Lookup(lookup) = self else { return None };
-        let Lookup::Nslookup(query) = lookup.as_ref() else { return None };
-        if !matches!(image, "busybox" | "alpine") {
-            return None;
+        match self {
+            Tool::Lookup(lookup) if matches!(image, "busybox" | "alpine") => {
+                assumption_of_short_name(lookup, trace, container)
+            }
+            Tool::Tls(client) if client.trusts => assumption_of_issuer(trace, container),
+            Tool::Http(HttpClient::Curl(curl), _) if curl.has_own_authority => {
+                assumption_of_issuer(trace, container)
+            }
+            Tool::Asks(ask) => assumption_of_local_login(ask, trace, container),
+            _ => None,
         }
-
-        let name = &query.name;
-        let answers = trace.answers();
-        let record = answers.iter().find_map(|answer| answer.answers.first())?;
-        let is_full_name =
-            record.name.trim_end_matches('.').eq_ignore_ascii_case(name.trim_end_matches('.'));
-        (!is_full_name && record.kind() != Type::Ptr).then(|| {
-            format!(
-                "The simulator lets nslookup in container {container} resolve a short name. On a real cluster, the nslookup \
-                 of BusyBox 1.29 and later exits with 1 for it. Use the full name, or busybox:1.28."
-            )
-        })
     }
 
     /// Returns the URL if the tool took an invented page from the internet for a real file.
@@ -78,6 +73,7 @@ impl Tool {
                 fails(format!("bash: connect: {why}\nbash: line 1: {path}: {why}\n"), 1)
             }
             Tool::Nc(client) => client.finish(trace),
+            Tool::Telnet(client) => client.finish(trace),
             Tool::Lookup(lookup) => {
                 let output = lookup.finish(trace);
                 (output.out, output.err, output.status)
@@ -92,6 +88,48 @@ impl Tool {
             }
         }
     }
+}
+
+fn assumption_of_short_name(lookup: &Lookup, trace: &Trace, container: &str) -> Option<String> {
+    let Lookup::Nslookup(query) = lookup else { return None };
+    let name = &query.name;
+    let answers = trace.answers();
+    let record = answers.iter().find_map(|answer| answer.answers.first())?;
+    let is_full_name =
+        record.name.trim_end_matches('.').eq_ignore_ascii_case(name.trim_end_matches('.'));
+    (!is_full_name && record.kind() != Type::Ptr).then(|| {
+        format!(
+            "The simulator lets nslookup in container {container} resolve a short name. On a real cluster, the nslookup \
+             of BusyBox 1.29 and later exits with 1 for it. Use the full name, or busybox:1.28."
+        )
+    })
+}
+
+/// Returns the assumption that a CA file vouches for a certificate, if the client relied on that.
+fn assumption_of_issuer(trace: &Trace, container: &str) -> Option<String> {
+    let (certificate, error) = trace.certificate()?;
+    (error.is_none() && !certificate.trusted).then(|| {
+        format!(
+            "The simulator doesn't read the CA file of a client in container {container}, and assumes that it \
+             has the issuer of the server's certificate."
+        )
+    })
+}
+
+/// Returns the assumption that PostgreSQL lets in a client of its own Pod that doesn't use `localhost`.
+fn assumption_of_local_login(ask: &client::Ask, trace: &Trace, container: &str) -> Option<String> {
+    let is_own_pod = trace.hops.iter().any(|hop| {
+        matches!(&hop.what, HopKind::Arrive { place, client, .. } if place.at.ip() == *client)
+    });
+    let is_accepted =
+        matches!(&trace.outcome, Outcome::Answered(Response::Text(text)) if !is_denied(text));
+    let is_tcp = !images::address::is_loopback(&ask.host);
+    (ask.is_psql() && is_own_pod && is_tcp && is_accepted).then(|| {
+        format!(
+            "The simulator doesn't check the password of psql in container {container}, because the server is in \
+             the same Pod. The real one does, unless the host is localhost."
+        )
+    })
 }
 
 /// Returns the address that the client connected to, before any Service DNAT.

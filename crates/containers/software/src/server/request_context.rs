@@ -48,6 +48,15 @@ pub struct RequestContext<'a> {
 }
 
 impl RequestContext<'_> {
+    /// Records a note as an assumption, once for each container. Returns whether it's new.
+    pub fn assume(&mut self, note: &'static str) -> bool {
+        let is_new = !self.unenforced.contains(&note);
+        if is_new {
+            self.unenforced.push(note);
+        }
+        is_new
+    }
+
     /// Returns the response of a stand-in.
     pub(super) fn stand_in_response(&mut self, request: &HttpRequest) -> HttpResponse {
         if stand_in::is_probe(request) {

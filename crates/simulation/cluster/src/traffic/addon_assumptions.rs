@@ -27,16 +27,19 @@ impl SystemPod {
         match self {
             SystemPod::Dns => "CoreDNS",
             SystemPod::Ingress => "ingress-nginx",
+            SystemPod::Gateway => "the Gateway controller",
             SystemPod::Metrics => "metrics-server",
         }
     }
 
     /// Returns the kinds without which the program does nothing.
-    fn watched_kinds(self) -> [&'static KindInfo; 2] {
+    fn watched_kinds(self) -> Vec<&'static KindInfo> {
         match self {
-            SystemPod::Dns => [Service::INFO, EndpointSlice::INFO],
-            SystemPod::Ingress => [Ingress::INFO, EndpointSlice::INFO],
-            SystemPod::Metrics => [Node::INFO, Pod::INFO],
+            SystemPod::Dns => vec![Service::INFO, EndpointSlice::INFO],
+            SystemPod::Ingress => vec![Ingress::INFO, EndpointSlice::INFO],
+            // Only our stand-in chart has this image, and it has no RBAC objects.
+            SystemPod::Gateway => Vec::new(),
+            SystemPod::Metrics => vec![Node::INFO, Pod::INFO],
         }
     }
 }
@@ -101,6 +104,7 @@ impl Cluster {
                 let is_served = replicas.iter().any(|it| it.meta().uid == pod.metadata.uid);
                 (!is_served).then_some(SECOND_CONTROLLER)
             }
+            SystemPod::Gateway => None,
             SystemPod::Metrics => {
                 // A scenario's own add-on stands for one that was set up for the platform.
                 let needs_flag = self.config.platform.differs_in("kubeletCertificates")

@@ -9,7 +9,6 @@ use network::{Call, Outcome, Reply, SocketAddr, To, Trace};
 use runtime::{Image, LogOptions, Machine};
 use shell::Env;
 use shell::files::Tree;
-use shell::report::ErrorKind;
 
 use super::source::{self, Source, empty_directory, relative, single_file};
 use super::{Builder, IMAGE_BYTES_MAX, State, copy, metadata, users};
@@ -203,11 +202,6 @@ impl Builder<'_, '_> {
                 .replace("Container build", "RUN")
                 .replace("Pods can't", "Builds can't")
         }));
-
-        // npm's notes are no assumptions, and the output that has them is usually hidden.
-        let gap_notes = machine.streams.errors().iter().filter(|it| it.kind == ErrorKind::GapNote);
-        let gap_notes = gap_notes.filter_map(|note| note.text.strip_prefix("orrery: the "));
-        self.report.notes.extend(gap_notes.map(|note| format!("The {note}")));
 
         let container = machine.container(&id, 0).expect("the container has started");
         let mut output =

@@ -50,9 +50,20 @@ pub fn save(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
     let mut images = Vec::new();
     for name in &args.operands {
         let tag = command.store.find_tag(name).map(|tag| store::reference(&tag)).transpose()?;
-        images.push((command.store.find(name)?, tag.into_iter().collect()));
+        let mut names: Vec<Reference> = tag.into_iter().collect();
+        if command.call.ask.words[0] == "podman" {
+            names.extend(podman_name(&command.store, names.first()));
+        }
+        images.push((command.store.find(name)?, names));
     }
     write(command, &images, format, args.text("output"))
+}
+
+/// Returns the name that Podman gives an image which the user has tagged without a registry.
+fn podman_name(store: &Store, tag: Option<&Reference>) -> Option<Reference> {
+    let tag = tag.filter(|tag| tag.registry == "docker.io")?.full();
+    let is_own = store.registry.pushed.local_tags.contains(&tag);
+    Reference::parse(&format!("localhost/{}", familiar(&tag))).ok().filter(|_| is_own)
 }
 
 /// Writes an archive to a file, or else to stdout.

@@ -129,6 +129,7 @@ pub fn upload(
         );
         return Err("denied: requested access to the resource is denied".into());
     }
+    check_connection(command, target)?;
     if !is_logged_in
         && (pushed.is_private(target) || command.store.registry.find(target).is_private)
     {
@@ -165,6 +166,23 @@ pub fn upload(
     manifests.insert((digest_prefix + &digest).into(), image.clone());
     command.duration = command.duration + Duration::millis(500);
     Ok(progress)
+}
+
+/// Fails if no registry can have the name of a push's target.
+fn check_connection(command: &mut Command<'_, '_>, target: &Reference) -> Result<()> {
+    let Some(error) = runtime::registry::connection_error(target) else { return Ok(()) };
+    let registry = &target.registry;
+    if runtime::registry::is_local_registry(registry) || command.call.reaches_every_registry {
+        command.note(&format!(
+            "The simulator assumes that a registry runs at {registry}, and that the nodes reach it under that name."
+        ));
+        return Ok(());
+    }
+
+    command.note(&format!(
+        "No registry runs at {registry}. Tag the image as REGISTRY/NAME, or load it onto the nodes."
+    ));
+    Err(error.into())
 }
 
 fn create_repository(command: &mut Command<'_, '_>, target: &Reference, is_logged_in: bool) {

@@ -15,12 +15,18 @@ fn advice(name: &str) -> Option<&'static str> {
     rows.into_iter().find(|(names, _)| names.split(' ').any(|known| known == name)).map(|row| row.1)
 }
 
+/// Returns the error for a package that can't be installed, or for one of its programs.
+pub(super) fn package_message(name: &str) -> String {
+    message(name, advice(name).or_else(|| advice("apt")).unwrap_or_default())
+}
+
+fn message(name: &str, advice: &str) -> String {
+    format!("{name} is not available in this terminal: {advice}\n")
+}
+
 pub(super) fn run(cx: &mut Cx<'_>, name: &str) -> Result<Outcome> {
     let (kind, text) = match advice(name) {
-        Some(advice) => (
-            ErrorKind::UnavailableProgram,
-            format!("{name} is not available in this terminal: {advice}\n"),
-        ),
+        Some(advice) => (ErrorKind::UnavailableProgram, message(name, advice)),
         None => {
             // A phone's keyboard and a word processor both capitalize the first letter of a line.
             let lowercase = name.to_ascii_lowercase();

@@ -63,11 +63,23 @@ pub(super) fn send_traffic(cluster: &mut dyn ClusterAccess) {
     let segments = std::mem::take(&mut local.sockets).take_sent();
 
     for (id, call) in std::mem::take(&mut local.calls) {
-        if let Some(call) = cluster.address_call("", call) {
+        if let Some(mut call) = cluster.address_call("", call) {
+            // A kept connection mustn't outlive its port forward.
+            if is_to_localhost(&call) {
+                call.over = None;
+            }
             cluster.send_local_call(LocalSender::Programs, id, call);
         }
     }
     cluster.send_local_segments(LocalSender::Programs, segments);
+}
+
+fn is_to_localhost(call: &network::Call) -> bool {
+    match &call.to {
+        network::To::Name(name) => name == "localhost",
+        network::To::Ip(ip) => ip.is_loopback(),
+        network::To::Resolver => false,
+    }
 }
 
 impl Workstation {

@@ -175,5 +175,13 @@ pub(super) fn derive_files(cluster: &mut dyn ClusterAccess, files: &mut Files<'_
 
 fn mount(path: &str, volume: usize, capacity: Option<u64>) -> Mount {
     let sub_path = path.trim_start_matches('/').into();
-    Mount { path: path.into(), volume, sub_path, read_only: false, memory: false, capacity, device: None }
+    Mount {
+        path: path.into(),
+        volume,
+        sub_path,
+        read_only: false,
+        memory: false,
+        capacity,
+        device: None,
+    }
 }

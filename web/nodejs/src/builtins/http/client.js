@@ -1,7 +1,6 @@
 // @ts-check
 // HTTP and HTTPS requests.
 
-import { EventEmitter } from "node:events";
 import {
   abortError,
   builtin,
@@ -14,27 +13,14 @@ import {
   toWire,
 } from "../../core/index.js";
 import { connectionError, validPort } from "../net/addresses.js";
+import { Agent, poolOf } from "./agent.js";
 import { Connection } from "./connection.js";
 import { IncomingMessage, resetError } from "./incoming.js";
 import { OutgoingMessage } from "./outgoing.js";
 
 const METHODS_WITHOUT_BODY = ["GET", "HEAD", "DELETE", "OPTIONS", "TRACE"];
-
-/** Holds default options. There's no connection pool. */
-export class Agent extends EventEmitter {
-  protocol = "http:";
-  defaultPort = 80;
-  maxSockets = Infinity;
-
-  /** @param {Record<string, any>} [options] */
-  constructor(options = {}) {
-    super();
-    this.options = { ...options };
-    this.keepAlive = Boolean(options.keepAlive);
-  }
-
-  destroy() {}
-}
+/** A client closes an idle connection this long before the time that the server has announced. */
+const KEEP_ALIVE_MARGIN_MS = 1000;
 
 /** @param {{globalAgent: Agent}} module The module that gets these `request` and `get` functions. */
 export function clientFunctions(module) {
@@ -80,7 +66,8 @@ export class ClientRequest extends OutgoingMessage {
       );
     }
 
-    this.agent = options.agent || defaultAgent;
+    this.agent = options.agent === false ? new Agent() : options.agent || defaultAgent;
+    this.reusedSocket = false;
     this.protocol = protocol;
     this.method = (options.method || "GET").toUpperCase();
     this.host = options.hostname || options.host || "localhost";
@@ -128,17 +115,38 @@ export class ClientRequest extends OutgoingMessage {
     if (!end || this.socket.destroyed) return;
 
     const { host, method, path, _port: port } = this;
+    const pool = poolOf(this.agent, `${host}:${port}:${this._tls ? JSON.stringify(this._tls) : ""}`);
     const body = Buffer.concat(this._chunks.splice(0));
     delete this._fields["transfer-encoding"];
     const headers = this._rawHeaders();
-    if (!this.hasHeader("connection")) headers.push("Connection", this.agent.keepAlive ? "keep-alive" : "close");
+    if (!this.hasHeader("connection")) headers.push("Connection", pool.reuses ? "keep-alive" : "close");
     if (!this.hasHeader("content-length") && (body.length > 0 || !METHODS_WITHOUT_BODY.includes(method))) {
       headers.push("Content-Length", String(body.length));
     }
 
-    const message = toWire({ op: "fetch", host, port, method, path, headers, ...this._tls }, body);
-    this.socket._id = openChannel(message, (event) => this._receive(event));
-    nextTick(() => this.emit("finish"));
+    pool.acquire((over) => {
+      if (this.socket.destroyed) return pool.release(over ?? 0, over ? Infinity : 0);
+      this._pool = pool;
+      this.reusedSocket = over !== undefined;
+
+      const message = toWire({ op: "fetch", host, port, method, path, headers, over, keep: pool.reuses, ...this._tls }, body);
+      this.socket._id = openChannel(message, (event) => this._receive(event));
+      nextTick(() => this.emit("finish"));
+    });
+  }
+
+  /** @param {boolean} isComplete Whether the whole response has been read, which frees the connection for another request. */
+  _release(isComplete) {
+    const pool = this._pool;
+    this._pool = undefined;
+    pool?.release(this.socket._id, isComplete ? this._serverIdleMs() : 0);
+  }
+
+  _serverIdleMs() {
+    const headers = this.res?.headers ?? {};
+    if (/close/i.test(`${headers.connection} ${this.getHeader("connection")}`)) return 0;
+    const seconds = /^timeout=(\d+)/.exec(headers["keep-alive"] ?? "")?.[1];
+    return seconds ? Number(seconds) * 1000 - KEEP_ALIVE_MARGIN_MS : Infinity;
   }
 
   /** @param {Record<string, any>} event */
@@ -158,6 +166,7 @@ export class ClientRequest extends OutgoingMessage {
       this.socket._detach();
       response.complete = true;
       response.push(null);
+      if (this.agent._buffersResponses) this._release(true);
     }
   }
 
@@ -170,6 +179,7 @@ export class ClientRequest extends OutgoingMessage {
       statusMessage: builtin("http").STATUS_CODES[event.status] ?? event.statusText,
     });
     response.once("close", () => {
+      this._release(response.readableEnded);
       this._emitClose();
       this.socket._close();
     });
@@ -181,6 +191,7 @@ export class ClientRequest extends OutgoingMessage {
 
   /** @param {Error} [error] */
   _fail(error) {
+    this._release(false);
     if (error || !this.res) this.emit("error", error ?? resetError("socket hang up"));
     this.res?.destroy(resetError("aborted"));
     this._emitClose();

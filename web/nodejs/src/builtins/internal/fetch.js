@@ -15,6 +15,11 @@ const DEFAULT_HEADERS = {
   "accept-encoding": "gzip, deflate",
 };
 const CONTENT_CODINGS = ["gzip", "x-gzip", "deflate", "br"];
+/** How long undici keeps an idle connection. */
+const IDLE_MS = 4000;
+
+/** Unlike an `http.Agent`, undici frees a connection even if nobody reads the response. */
+const agent = Object.assign(new (builtin("http").Agent)({ keepAlive: true }), { _idleMs: IDLE_MS, _buffersResponses: true });
 
 /** @param {unknown} cause */
 const fetchFailed = (cause) => new TypeError("fetch failed", { cause });
@@ -97,7 +102,7 @@ function send(url, { method, headers, signal }, body) {
     signal?.throwIfAborted();
     if (url.protocol !== "http:" && url.protocol !== "https:") throw fetchFailed(new Error("unknown scheme"));
 
-    const options = { method, headers: { ...DEFAULT_HEADERS, ...Object.fromEntries(headers) } };
+    const options = { agent, method, headers: { ...DEFAULT_HEADERS, ...Object.fromEntries(headers) } };
     // Node.js always sends the URL's host.
     Reflect.deleteProperty(options.headers, "host");
     const outgoing = builtin(url.protocol.slice(0, -1)).request(url, options, resolve);

@@ -97,6 +97,14 @@ impl Session<'_, '_> {
         self.note_account('-', &account)
     }
 
+    /// Returns whether the session's user has accounts, and all of them name a host.
+    pub fn is_limited_to_hosts(&self) -> bool {
+        let changes = self.cx.files.read(&self.data_file(ACCOUNTS_FILE)).unwrap_or_default();
+        let created = format!("+{}@", escape(&self.user));
+        changes.lines().any(|line| line.starts_with(&created))
+            && !self.has_account(&Account { name: self.user.clone(), host: "%".into() })
+    }
+
     fn has_account(&self, account: &Account) -> bool {
         let key = account.key();
         let changes = self.cx.files.read(&self.data_file(ACCOUNTS_FILE)).unwrap_or_default();

@@ -6,6 +6,7 @@
 //! Known deviations:
 //! - Transactions take no locks. Their statements take effect in order, at the time of the commit.
 //! - PostgreSQL's `DROP DATABASE` always ends the database's connections, as `WITH (FORCE)` does.
+//!   An assumption says so.
 
 use api::json::Json;
 use base::Instant;

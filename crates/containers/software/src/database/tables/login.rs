@@ -1,9 +1,9 @@
 //! Decides whether a client may connect, and keeps the passwords that statements set.
 //!
 //! Known deviations:
-//! - A user can connect from any host, and with any authentication plugin.
+//! - A user can connect from any host, and with any authentication plugin. Each is an assumption.
 //! - PostgreSQL also trusts a client in its own Pod that names the Pod's IP, because the Unix socket is
-//!   simulated as such a connection.
+//!   simulated as such a connection. For `psql`, that is an assumption.
 //! - MySQL's entrypoint exits if `MYSQL_DATABASE` ends in a line break. Here, the server starts without
 //!   that database, as the real one does after a restart.
 
@@ -28,7 +28,12 @@ impl Session<'_, '_> {
     /// Checks the user, the password and the database. The client's error and the server's log are
     /// both worded from the record of a rejection.
     pub fn log_in(&mut self, question: &Question) -> Result<(), Failure> {
-        let Err(error) = self.check_login(question) else { return Ok(()) };
+        let Err(error) = self.check_login(question) else {
+            if self.mysql && !self.is_local() && self.is_limited_to_hosts() {
+                self.assume(super::unenforced::ACCOUNT_HOSTS);
+            }
+            return Ok(());
+        };
 
         let failure = self.failure_of(&error, question);
         self.log_rejection(&error, &failure);

@@ -37,6 +37,9 @@ impl Session<'_, '_> {
         };
 
         Some(new.map(|source| {
+            if first == "start" {
+                self.cx.assume(super::unenforced::LOG_POSITIONS);
+            }
             self.store.set_source(&source, &mut self.cx.files);
             Outcome::Done("", 0)
         }))

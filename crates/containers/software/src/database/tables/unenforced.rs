@@ -16,22 +16,21 @@ pub const SEQUENCES: &str = "orrery: the simulated database numbers new rows aft
 const AUTHENTICATION: &str = "orrery: the simulated database accepts every driver's login method. \
     By default, MySQL 8 and later use caching_sha2_password, which the mysql package lacks, and for \
     which mysql2 needs ssl, serverPublicKey or allowPublicKeyRetrieval.";
+pub const OPEN_TRANSACTION: &str = "orrery: the simulated database commits a transaction that is \
+    still open at the end of a client's input or line, so a later ROLLBACK undoes nothing.";
+pub const ACCOUNT_HOSTS: &str = "orrery: the simulated database lets a user connect from any host. \
+    MySQL refuses a client that the host of the account doesn't match.";
+pub const LOG_POSITIONS: &str = "orrery: the simulated replica copies all of its source's \
+    databases. A real one needs a binary log, the right position in it and a server ID of its own.";
+const DATABASE_IN_USE: &str = "orrery: the simulated database doesn't check for other sessions. \
+    PostgreSQL refuses to drop a database that has any.";
 
 impl Session<'_, '_> {
     /// Logs a note and records it as an assumption, once for each container.
     pub fn assume(&mut self, note: &'static str) {
-        if self.record(note) {
+        if self.cx.assume(note) {
             self.log(note.into());
         }
-    }
-
-    /// Records a note as an assumption, and returns whether it's new.
-    pub fn record(&mut self, note: &'static str) -> bool {
-        let is_new = !self.cx.unenforced.contains(&note);
-        if is_new {
-            self.cx.unenforced.push(note);
-        }
-        is_new
     }
 
     /// Reports the parts of a successful statement that had no effect.
@@ -48,6 +47,9 @@ impl Session<'_, '_> {
         }
         if !self.mysql && has("create schema") {
             self.assume(SCHEMAS);
+        }
+        if !self.mysql && has("drop database") && !has("force") {
+            self.cx.assume(DATABASE_IN_USE);
         }
         if starts("alter drop")
             && (is_skipped && !has("owner to,owned by,if exists")

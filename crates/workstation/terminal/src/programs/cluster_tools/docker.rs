@@ -93,6 +93,7 @@ pub(super) fn run_engine(
         internet: call.cluster.internet(),
         may_assume_build: !nodes.is_empty(),
         assumes_every_build: !call.cluster.compat().has(compat::Change::RealPrograms),
+        reaches_every_registry: !call.cluster.compat().has(compat::Change::ImageNames),
     });
 
     errors.into_iter().for_each(|error| call.report(error));
