@@ -1,7 +1,8 @@
 //! The panes in which the page shows a diagram, and what must hold of a drawing in each.
 
 use diagram::{Board, DrawnName, Scene, Shape, Size, fill, layout};
-use protocol::View;
+use protocol::model::inside::etcd::Part;
+use protocol::{Item, Model, View};
 
 /// The size of the canvas in one of the page's layouts.
 #[derive(Clone, Copy)]
@@ -34,6 +35,9 @@ pub const PANES: [Pane; 7] = [
 /// The diagrams whose parts, one above the other, need more than the height of [`PHONE`].
 const TALLER_THAN_PHONE: [View; 5] =
     [View::AllNodes, View::Ingress, View::Controllers, View::Cloud, View::KubeProxy];
+
+/// The number of etcd's keys that fit below its members in that pane.
+const PHONE_KEYS_MAX: usize = 3;
 
 /// How many times as high as that pane they may be, so that one swipe reaches their end.
 const PHONE_HEIGHTS_MAX: f64 = 1.5;
@@ -80,7 +84,7 @@ impl Pane {
             );
 
             let mut space = self.size;
-            if self.size == PHONE.size && TALLER_THAN_PHONE.contains(&view) {
+            if self.size == PHONE.size && is_taller_than_phone(view, board) {
                 space.h *= PHONE_HEIGHTS_MAX;
             }
             if !scene.fits(space, scale) {
@@ -89,6 +93,13 @@ impl Pane {
         }
         errors.iter().map(|error| format!("in the {} pane: {error}", self.name)).collect()
     }
+}
+
+fn is_taller_than_phone(view: View, board: &Board) -> bool {
+    let is_key =
+        |item: &Item| matches!(&item.model, Model::Etcd(part) if matches!(**part, Part::Key(_)));
+    let keys = board.items().filter(|item| is_key(item)).count();
+    TALLER_THAN_PHONE.contains(&view) || keys > PHONE_KEYS_MAX
 }
 
 /// Describes the objects that a reader can't tell apart. Objects that really have the same name may
