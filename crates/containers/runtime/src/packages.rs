@@ -100,6 +100,7 @@ pub(crate) fn run(
     manager: &str,
     words: &[String],
     container: &str,
+    compat: compat::Compat,
     files: &mut Files<'_>,
     assumed: &mut Vec<Assumption>,
 ) -> ProgramAction {
@@ -114,7 +115,9 @@ pub(crate) fn run(
     let names = packages.iter().filter_map(|package| package.split('=').next());
     let names: Vec<&str> = names.collect();
     for name in &names {
-        if let Err(why) = write_placeholders(name, files) {
+        if let Err(why) = write_placeholders(name, files)
+            && (!is_apk || compat.has(compat::Change::ProgramErrors))
+        {
             return locked(is_apk, why);
         }
     }

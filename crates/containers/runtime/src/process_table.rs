@@ -419,7 +419,14 @@ impl shell::Host for ContainerHost<'_> {
         let first = ask.words.get(1).map(String::as_str);
         if packages::MANAGERS.contains(&name) && !self.image_context.brings(name, first) {
             let container = &self.image_context.container;
-            return Some(packages::run(name, ask.words, container, files, self.assumed));
+            return Some(packages::run(
+                name,
+                ask.words,
+                container,
+                self.compat,
+                files,
+                self.assumed,
+            ));
         }
         if net::knows(name)
             && !self.image_context.brings(name, first)

@@ -98,6 +98,7 @@ impl Cluster {
     fn view(&self, first: Pid) -> hosts::ClusterView<'_> {
         hosts::ClusterView {
             now: self.now,
+            compat: self.config.compat,
             fabric: &self.fabric,
             server: &self.server,
             outside: &self.config.outside,

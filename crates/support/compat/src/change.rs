@@ -85,8 +85,8 @@ changes! {
     EarlyTimeline since R7,
     /// The terminal has the command `problems`, so a line that calls it no longer fails.
     ProblemsCommand since R7,
-    /// A disk has a size, an image volume is pulled, and a volume's mode, driver and `fsGroup`
-    /// policies apply.
+    /// A volume's or node's disk can fill up, an image volume is pulled, and a volume's mode, driver
+    /// and `fsGroup` policies apply.
     VolumeFields since R7,
     /// ingress-nginx is installed with its admission webhook, which rejects some Ingresses. For a
     /// scenario's add-on, the run's first command decides whether this applies.
@@ -98,6 +98,14 @@ changes! {
     /// The API server refuses ambiguous IP addresses and CIDRs, a Pod's own `overhead`, and invalid
     /// values in the fields of recent feature gates.
     StrictValidation since R7,
+    /// kubectl's `certificate`, `create deployment`, `debug`, `expose` and `--force` send upstream's
+    /// requests.
+    KubectlRequests since R7,
+    /// A node's requests aren't retried from a Pod, an egress policy applies to an API server on the
+    /// Pod's node, and HTTPS needs the right certificate.
+    StrictConnections since R7,
+    /// `apk add` fails if it can't write its files, and so does a query operator in mongosh.
+    ProgramErrors since R7,
     /// An image's digest has to be whole, and a registry on `localhost` has only what was pushed to it.
     ImageNames since R7,
     /// The terminal's package managers fail for a package whose program it lacks.

@@ -48,6 +48,7 @@ const BEFORE_CHANGES: &[&str] = &[
     include_str!("../../../../tests/compat/d3f79be5/helm-submissions.txt"),
     include_str!("../../../../tests/compat/d3f79be5/problems-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/volume-fields-submission.txt"),
+    include_str!("../../../../tests/compat/d3f79be5/behavior-submissions.txt"),
     include_str!("../../../../tests/compat/d3f79be5/ingress-webhook-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/validation-submission.txt"),
 ];

@@ -53,6 +53,9 @@ impl Machine {
 
     /// Returns the bytes that logins and `hostPath` volumes have written to the node's filesystem.
     pub fn written_bytes(&self) -> i64 {
+        if !self.compat.has(compat::Change::VolumeFields) {
+            return 0;
+        }
         let Some(tree) = self.disks.get(HOST) else { return 0 };
 
         // The files that a node starts with have no time, and belong to the system's share.

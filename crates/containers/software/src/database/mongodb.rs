@@ -249,7 +249,8 @@ fn call_collection(
     let has_operator = filter.iter().any(|(name, value)| {
         name.starts_with('$') || value.starts_with('{') && value.contains('$')
     });
-    if has_operator && !method.starts_with("insert") {
+    if has_operator && !method.starts_with("insert") && at.compat.has(compat::Change::ProgramErrors)
+    {
         return Err("orrery: the simulated mongosh has no query operators.".into());
     }
     let is_match = |document: &&Document| filter.iter().all(|field| document.contains(field));

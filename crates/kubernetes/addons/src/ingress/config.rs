@@ -26,6 +26,8 @@ pub struct Config {
     pub default_backend: Option<Key>,
     /// The Service of the Pods that serve Gateways, if those aren't the ones that serve Ingresses.
     pub gateway_service: Option<Key>,
+    /// Whether a Gateway's HTTPS listener is served only if its Secret exists.
+    pub needs_listener_secrets: bool,
     /// The ConfigMap with further settings.
     pub config_map: Option<Key>,
     /// The port of the admission webhook, if the controller serves one.
@@ -59,6 +61,7 @@ impl Default for Config {
             wildcard_domain: None,
             default_backend: None,
             gateway_service: None,
+            needs_listener_secrets: true,
             config_map: None,
             webhook_port: None,
             rules: Rules::default(),

@@ -246,9 +246,10 @@ impl IngressController {
         };
         let grants: Vec<ObjectView<'_>> =
             known.all(GRANT).map(|(_, grant)| object_view(grant)).collect();
+        let has_secret = |key: &Key| self.secrets.get(key).is_some();
         let references = References {
             has_port: &has_port,
-            has_secret: &|key| self.secrets.get(key).is_some(),
+            has_secret: self.config.needs_listener_secrets.then_some(&has_secret),
             namespaces: &known.namespaces,
             grants: &grants,
         };

@@ -49,7 +49,9 @@ impl Hosts<'_> {
 
     /// Returns the name on the certificate that an external host presents to a client that asks for `asked`.
     pub(super) fn external_name(&self, ip: IpAddr, asked: Str) -> Str {
-        if self.outside.is_own_name(ip, &asked) {
+        if self.outside.is_own_name(ip, &asked)
+            || !self.compat.has(compat::Change::StrictConnections)
+        {
             return asked;
         }
 

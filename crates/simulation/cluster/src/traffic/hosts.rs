@@ -43,6 +43,7 @@ const OWN_NODE_ASSUMPTION: &str = "This Pod connected to its own node, although 
 /// The read-only cluster state needed to handle requests.
 pub(super) struct ClusterView<'a> {
     pub now: Instant,
+    pub compat: compat::Compat,
     pub fabric: &'a Fabric,
     pub server: &'a ApiServer,
     pub outside: &'a Outside,
@@ -561,7 +562,9 @@ impl Environment for Hosts<'_> {
 
         // A Pod also reaches its own node. That leaves out the API server, so that a policy has the
         // same effect on it wherever the Pod runs.
-        if is_to_own_node && !self.is_api_server(place) {
+        let is_enforced =
+            self.is_api_server(place) && self.compat.has(compat::Change::StrictConnections);
+        if is_to_own_node && !is_enforced {
             if let (Err(_), Some((_, pod))) = (verdict, sender) {
                 self.assumed.push((pod, OWN_NODE_ASSUMPTION));
             }
@@ -586,6 +589,7 @@ impl Environment for Hosts<'_> {
 
         if let Some(controller) =
             self.ingress.as_deref().filter(|_| self.is_ingress_controller(place))
+            && self.compat.has(compat::Change::StrictConnections)
         {
             let chain = controller.certificate_chain(server_name).unwrap_or_default();
             return pki::Certificate::is_chain_trusted(

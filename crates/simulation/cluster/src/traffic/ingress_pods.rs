@@ -148,6 +148,7 @@ impl Cluster {
         config.is_traefik = self.config.parts.ingress
             && self.config.platform.differs_in("traefik")
             && config.webhook_port.is_none();
+        config.needs_listener_secrets = self.config.compat.has(compat::Change::StrictConnections);
         self.apply_ingress_settings(&mut config);
         Some(config)
     }

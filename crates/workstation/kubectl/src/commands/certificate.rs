@@ -94,7 +94,7 @@ fn decide(cx: &mut Cx<'_>, args: &Args, path: &str, decision: &Decision) -> Resu
     let mut request = cx.get(path)?;
     let mut conditions = request.list("status.conditions").to_vec();
     let has = |wanted: &str| conditions.iter().any(|condition| condition.text("type") == wanted);
-    if has(decision.opposite) {
+    if has(decision.opposite) && cx.server.compat().has(compat::Change::KubectlRequests) {
         let name = request.text("metadata.name");
         return fail(format!(
             "certificate signing request {name:?} is already {}",

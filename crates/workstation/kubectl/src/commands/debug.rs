@@ -73,7 +73,7 @@ struct DebugContainer {
 
 fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     let profile = Profile::of(cx, args)?;
-    check_flags(args)?;
+    check_flags(cx, args)?;
     let Some(word) = args.words.first() else {
         return fail("NAME or filename is required for debug");
     };
@@ -111,15 +111,21 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Follow(Box::new(Attached::new(target, false, false))))
 }
 
-fn check_flags(args: &Args) -> Result<()> {
+fn check_flags(cx: &Cx<'_>, args: &Args) -> Result<()> {
+    let is_strict = cx.server.compat().has(compat::Change::KubectlRequests);
     if !args.has("copy-to") {
+        let copy_flags: &[&str] =
+            if is_strict { &["replace", "same-node", "set-image"] } else { &["set-image"] };
         let is_set = |flag: &&str| args.text(flag).is_some_and(|value| value != "false");
-        if let Some(flag) = ["replace", "same-node", "set-image"].into_iter().find(is_set) {
+        if let Some(flag) = copy_flags.iter().copied().find(is_set) {
             return fail(format!("--{flag} may only be used with --copy-to."));
         }
         if !args.has("image") {
             return fail("you must specify --image when not using --copy-to.");
         }
+        return Ok(());
+    }
+    if !is_strict {
         return Ok(());
     }
 
@@ -223,10 +229,16 @@ fn in_copy(cx: &mut Cx<'_>, args: &Args, profile: &Profile, pod: &Json) -> Resul
     let debugger = add_debugger(cx, args, profile, copy.entry("spec"))?;
 
     // No profile applies to a copy that only has other images, so it even keeps its labels.
-    if debugger.is_some() && profile.is_legacy() {
+    let follows_profile = cx.server.compat().has(compat::Change::KubectlRequests);
+    let is_legacy = profile.is_legacy() && follows_profile;
+    if debugger.is_some() && is_legacy {
         copy.entry("metadata").remove("labels");
-    } else if debugger.is_some() {
+    } else if debugger.is_some() || !follows_profile {
         strip(&mut copy, args);
+    }
+
+    if debugger.is_some() && !is_legacy && !copy.has("spec.shareProcessNamespace") {
+        put(&mut copy, "spec.shareProcessNamespace", true);
     }
 
     let pods = resource::known("pods");
@@ -271,8 +283,7 @@ fn copy_of(args: &Args, pod: &Json) -> Json {
     copy
 }
 
-/// Keeps traffic and restarts away from a copy, apart from what the `--keep-*` flags keep, and lets
-/// its containers see each other's processes.
+/// Keeps traffic and restarts away from a copy, apart from what the `--keep-*` flags keep.
 fn strip(copy: &mut Json, args: &Args) {
     for (flag, field) in [("keep-labels", "labels"), ("keep-annotations", "annotations")] {
         if !args.is(flag) {
@@ -283,9 +294,6 @@ fn strip(copy: &mut Json, args: &Args) {
     let spec = copy.entry("spec");
     if !args.on("keep-init-containers", true) {
         spec.remove("initContainers");
-    }
-    if !spec.has("shareProcessNamespace") {
-        spec.set("shareProcessNamespace", true);
     }
     for container in spec.entry("containers").as_array_mut().into_iter().flatten() {
         for (flag, field) in PROBES {
@@ -313,6 +321,7 @@ fn add_debugger(
             containers.len() - 1
         }
         None if args.has("set-image") => return Ok(None),
+        None if !cx.server.compat().has(compat::Change::KubectlRequests) => return Ok(None),
         None => return fail("you must specify image when creating new container"),
     };
 
@@ -339,7 +348,7 @@ fn on_node(cx: &mut Cx<'_>, args: &Args, profile: &Profile, node: &str) -> Resul
         ("restartPolicy", "Never".into()),
         ("tolerations", Json::Array(vec![object([("operator", "Exists".into())])])),
     ]);
-    profile.open_host(&mut spec, &mut container);
+    profile.open_host(cx, &mut spec, &mut container);
     profile.apply(&mut container, Style::Node)?;
     spec.set("containers", Json::Array(vec![container]));
 

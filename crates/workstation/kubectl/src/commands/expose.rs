@@ -53,7 +53,7 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         let name = target.name.as_deref().unwrap_or("");
         let namespace = cx.place.namespace.clone();
         let current = cx.object(&target.kind, &namespace, name)?;
-        let service = service(args, target.kind.kind, &current)?;
+        let service = service(cx, args, target.kind.kind, &current)?;
         let service = super::run::overridden(service, "services", args)?;
         let service = submit(cx, args, service, dry_run, "kubectl-expose")?;
         let text = output::changed(&format, &service, &dry_run.note("exposed"))?;
@@ -62,11 +62,13 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-fn service(args: &Args, kind: &str, source: &Json) -> Result<Json> {
+fn service(cx: &Cx<'_>, args: &Args, kind: &str, source: &Json) -> Result<Json> {
     let name = args.text("name").unwrap_or(source.text("metadata.name"));
     let selector = selector(args, kind, source)?;
     let ports = service_ports(args, &declared_ports(kind, source))?;
-    if ports.is_empty() && args.text("cluster-ip") != Some("None") {
+    let may_lack_ports = args.text("cluster-ip") == Some("None")
+        && cx.server.compat().has(compat::Change::KubectlRequests);
+    if ports.is_empty() && !may_lack_ports {
         return fail("couldn't find port via --port flag or introspection");
     }
 

@@ -48,7 +48,10 @@ impl Recreation {
     /// Deletes the object of a manifest, and queues its creation. Returns whether it existed.
     pub fn delete(&mut self, cx: &mut Cx<'_>, manifest: Loaded) -> Result<bool> {
         let mut options = object([("propagationPolicy", delete::propagation(&self.args)?.into())]);
-        if let Some(seconds) = self.args.int("grace-period")?.filter(|seconds| *seconds >= 0) {
+        let grace_period = self.args.int("grace-period")?.filter(|seconds| *seconds >= 0);
+        if !cx.server.compat().has(compat::Change::KubectlRequests) {
+            options.set("gracePeriodSeconds", grace_period.unwrap_or(0));
+        } else if let Some(seconds) = grace_period {
             // `replace` has no immediate deletion.
             let seconds_min = i64::from(self.args.command == "replace");
             options.set("gracePeriodSeconds", seconds.max(seconds_min));

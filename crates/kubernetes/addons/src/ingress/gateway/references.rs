@@ -13,8 +13,8 @@ use super::{GROUP, text};
 pub struct References<'a> {
     /// Checks whether a Service has a port.
     pub has_port: &'a dyn Fn(&Key, u16) -> bool,
-    /// Checks whether a Secret exists.
-    pub has_secret: &'a dyn Fn(&Key) -> bool,
+    /// Checks whether a Secret exists, unless listeners work without one.
+    pub has_secret: Option<&'a dyn Fn(&Key) -> bool>,
     /// The labels of each namespace.
     pub namespaces: &'a BTreeMap<Str, Map<Str>>,
     /// All ReferenceGrants.

@@ -382,7 +382,11 @@ fn listener(gateway: &ObjectMeta, spec: &Json, references: References<'_>) -> Li
             format!("Certificate ref to secret {secret} not permitted by any ReferenceGrant");
         problem = Some(("RefNotPermitted", message));
     }
-    if tls && problem.is_none() && !secret.as_ref().is_some_and(references.has_secret) {
+    if tls
+        && problem.is_none()
+        && let Some(has_secret) = references.has_secret
+        && !secret.as_ref().is_some_and(has_secret)
+    {
         let message = match &secret {
             Some(secret) => format!("Secret {secret} does not exist"),
             None => "An HTTPS listener needs tls.certificateRefs".into(),

@@ -39,7 +39,7 @@ fn table(routes: &[&str]) -> Table {
         &routes,
         References {
             has_port: &has_port,
-            has_secret: &|_| true,
+            has_secret: Some(&|_| true),
             namespaces: &BTreeMap::new(),
             grants: &[],
         },

@@ -26,7 +26,7 @@ pub(super) fn deployment(cx: &Cx<'_>, args: &Args, name: &str) -> Result<Json> {
     let mut containers = Vec::new();
     for image in images {
         let mut container =
-            object([("image", image.into()), ("name", container_name(image, &mut rng).into())]);
+            object([("image", image.into()), ("name", container_name(cx, image, &mut rng).into())]);
         if !command.is_empty() {
             container.set("command", texts(command.iter().map(String::as_str)));
         }
@@ -57,7 +57,7 @@ pub(super) fn deployment(cx: &Cx<'_>, args: &Args, name: &str) -> Result<Json> {
 
 /// Derives a container name from an image: the last path segment, without tag or digest. One that
 /// needs a character replaced also gets a random suffix.
-fn container_name(image: &str, rng: &mut Rng) -> String {
+fn container_name(cx: &Cx<'_>, image: &str, rng: &mut Rng) -> String {
     let last = image.rsplit('/').next().unwrap_or(image);
     let name = last.split(['@', ':']).next().unwrap_or(last);
     let clean: String = name
@@ -66,7 +66,9 @@ fn container_name(image: &str, rng: &mut Rng) -> String {
         .collect();
 
     let clean = clean.trim_matches('-');
-    if name.contains(['_', '.']) { format!("{clean}-{}", rng.suffix(5)) } else { clean.into() }
+    let has_suffix =
+        name.contains(['_', '.']) && cx.server.compat().has(compat::Change::KubectlRequests);
+    if has_suffix { format!("{clean}-{}", rng.suffix(5)) } else { clean.into() }
 }
 
 /// Generates the object for `create job`.

@@ -80,14 +80,15 @@ impl Profile {
     }
 
     /// Gives a node's debug Pod as much of the host as the profile allows.
-    pub fn open_host(&self, spec: &mut Json, container: &mut Json) {
-        if matches!(self.name, Name::Baseline | Name::Restricted) {
+    pub fn open_host(&self, cx: &Cx<'_>, spec: &mut Json, container: &mut Json) {
+        let is_limited = cx.server.compat().has(compat::Change::KubectlRequests);
+        if is_limited && matches!(self.name, Name::Baseline | Name::Restricted) {
             return;
         }
         for field in ["hostIPC", "hostNetwork", "hostPID"] {
             spec.set(field, true);
         }
-        if self.name == Name::Netadmin {
+        if is_limited && self.name == Name::Netadmin {
             return;
         }
 

@@ -36,10 +36,12 @@ impl Router {
         }
 
         // Nodes are reachable from outside, and whoever is on a node means to test from there.
+        let stays_on_node = cx.server.is_on_node()
+            && (address.is_some() || cx.server.compat().has(compat::Change::StrictConnections));
         let outside = self.send_from(cx, OUTSIDE, url, call.clone());
         if matches!(outside.outcome, Outcome::Answered(_) | Outcome::Reset(_))
             || outside.has_waited()
-            || cx.server.is_on_node()
+            || stays_on_node
             || is_node(cx, &address.map_or_else(|| host.clone(), |address| address.to_string()))
         {
             return outside;
@@ -65,8 +67,9 @@ impl Router {
 
     fn send_to_localhost(&mut self, cx: &mut Cx<'_>, url: &str, call: &Call) -> Trace {
         let node = cx.server.node();
-        let mut ports = cx.home.ports.iter_mut();
-        let Some(forward) = ports.find(|port| port.number == call.port && port.node == node) else {
+        let is_shared = !cx.server.compat().has(compat::Change::StrictConnections);
+        let mut ports = cx.home.ports.iter_mut().filter(|port| is_shared || port.node == node);
+        let Some(forward) = ports.find(|port| port.number == call.port) else {
             // The platform may publish the port.
             return self.send_from(cx, OUTSIDE, url, call.clone());
         };
