@@ -168,6 +168,16 @@ impl Cluster {
         self.config.compat.in_release(self.config.releases.of_entry(index))
     }
 
+    /// Returns a copy for a check's own commands, which get the rules of the run's latest command.
+    pub fn copy_for_check(&self) -> Cluster {
+        let entries = self.log().len();
+        let release = self.config.releases.of_entry(entries.saturating_sub(1));
+
+        let mut copy = self.clone();
+        copy.set_releases(self.config.releases.continued_in(release, entries));
+        copy
+    }
+
     /// Changes [`Config::releases`], for the commands that follow.
     pub fn set_releases(&mut self, releases: Releases) {
         self.config.releases = releases;

@@ -307,7 +307,7 @@ impl World for CheckContext<'_> {
     }
 
     fn script(&self, text: &str) -> Result<String, String> {
-        let mut copy = self.cluster.clone();
+        let mut copy = self.cluster.copy_for_check();
         copy.take_printed();
         let mut typing = RunningCommand::start(&mut copy, Command::Terminal(text.into()));
         let end = copy.now() + SCRIPT_MAX;

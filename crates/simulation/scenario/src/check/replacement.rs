@@ -37,7 +37,7 @@ impl Replacement {
             return None;
         }
 
-        let mut copy = cluster.clone();
+        let mut copy = cluster.copy_for_check();
         let line = format!(
             "kubectl delete pod --now --wait=false -n {} {}",
             self.namespace,
