@@ -101,16 +101,21 @@ manifests: |
     name: shop
   type: kubernetes.io/tls
   stringData:
-    tls.key: the model looks at the certificate alone
+    tls.key: |  # A public demo key. Never use it for a real site.
+      -----BEGIN PRIVATE KEY-----
+      MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgD/tVgNIvhJb8dvMf
+      GdGljFrG6LXK3OGedrBJm9uMramhRANCAAR1kciyRIkZ07fn6rs02+8tUi6dTZrI
+      m5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyPSsXs
+      -----END PRIVATE KEY-----
     tls.crt: |
       -----BEGIN CERTIFICATE-----
-      MIIBPzCB56ADAgECAgEDMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB1Nob3AgQ0Ew
+      MIIBQTCB56ADAgECAgEDMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB1Nob3AgQ0Ew
       HhcNMjUxMDE1MDAwMDAwWhcNMjYwMTEzMTIwMDAwWjAXMRUwEwYDVQQDDAxzaG9w
-      LmV4YW1wbGUwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAQIa/M2v8QYO6iA+dTu
-      yBNtVkZO29fHF4TPlPI1oRUaMjUEYIkeCjds2HKQSeNJ+mJNrNr3TgC9jVKs+Lqn
-      pidEoykwJzAlBgNVHREEHjAcggxzaG9wLmV4YW1wbGWCDGJsb2cuZXhhbXBsZTAK
-      BggqhkjOPQQDAgNHADBEAiAEcj3PCKiD3hpDq+h23ndBNQGKgCO2+1xGoF8HTJWA
-      lgIgKY8Bf61pOmoWafOZXUF6+rsgmYz89LnuDhDY7wmscNM=
+      LmV4YW1wbGUwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAR1kciyRIkZ07fn6rs0
+      2+8tUi6dTZrIm5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyP
+      SsXsoykwJzAlBgNVHREEHjAcggxzaG9wLmV4YW1wbGWCDGJsb2cuZXhhbXBsZTAK
+      BggqhkjOPQQDAgNJADBGAiEA8HA8OXVGXCI6LLW1zT4J4nmlBX+AjNlmUpP7ijos
+      QykCIQD6jwc+SgE61o2IHYyadvZAFiwtHS76UweGVg+sMlKucg==
       -----END CERTIFICATE-----
   ---
   apiVersion: networking.k8s.io/v1

@@ -14,4 +14,5 @@ mod schema;
 mod scripts;
 mod settled;
 mod timeline;
+mod tls_secrets;
 mod validation;
