@@ -95,8 +95,8 @@ changes! {
     StandInCharts since R7,
     /// Helm reads each object's metadata before it records a revision.
     HelmMetadata since R7,
-    /// The API server refuses ambiguous IP addresses and CIDRs, a Pod's own `overhead`, and invalid
-    /// values in the fields of recent feature gates.
+    /// The API server refuses ambiguous IP addresses and CIDRs, a Pod's own `overhead`, invalid values
+    /// in the fields of recent feature gates, and invalid conditions of a CertificateSigningRequest.
     StrictValidation since R7,
     /// An image's digest has to be whole, and a registry on `localhost` has only what was pushed to it.
     ImageNames since R7,

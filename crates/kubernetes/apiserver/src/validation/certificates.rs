@@ -4,13 +4,18 @@
 //!
 //! Known deviations:
 //! - The request is read as a PEM block; its contents are not parsed.
+//! - `status.certificate` may have any content.
 
 use api::Object;
 use api::certificates::v1::CertificateSigningRequest;
 use api::names;
+use api::wire::Subresource;
 
 use super::check::Errors;
 use super::path::Path;
+
+/// The conditions that can only be true, and can't be removed.
+const FINAL_CONDITIONS: [&str; 3] = ["Approved", "Denied", "Failed"];
 
 const USAGES: &[&str] = &[
     "any",
@@ -65,6 +70,88 @@ pub fn validate(e: &mut Errors, object: &Object) {
         let why = "may not specify a duration less than 600 seconds (10 minutes)";
         e.invalid(&at.child("expirationSeconds"), &seconds, why);
     }
+}
+
+/// Validates a write to the `status` or the `approval` subresource.
+///
+/// The registry has already restored what that subresource can't change.
+pub fn status(
+    e: &mut Errors,
+    new: &CertificateSigningRequest,
+    old: &CertificateSigningRequest,
+    subresource: Subresource,
+) {
+    if !e.is_strict() {
+        return;
+    }
+    let status = Path::root("status");
+    let at = status.child("conditions");
+    conditions(e, new, old, &at);
+
+    for type_ in FINAL_CONDITIONS {
+        if count(new, type_) < count(old, type_) {
+            e.forbidden(&at, &format!("updates may not remove a condition of type {type_:?}"));
+        }
+    }
+    for type_ in ["Approved", "Denied"] {
+        if subresource != Subresource::Approval && count(new, type_) > count(old, type_) {
+            e.forbidden(&at, &format!("updates may not add a condition of type {type_:?}"));
+        }
+    }
+
+    if !old.status.certificate.0.is_empty() && new.status.certificate != old.status.certificate {
+        let why = "updates may not modify existing certificate content";
+        e.forbidden(&status.child("certificate"), why);
+    }
+}
+
+/// Validates the list of conditions. As upstream does, it tolerates a fault of the list that `old` has too.
+fn conditions(
+    e: &mut Errors,
+    new: &CertificateSigningRequest,
+    old: &CertificateSigningRequest,
+    at: &Path,
+) {
+    let allows_empty = count(old, "") > 0;
+    let allows_both = count(old, "Approved") > 0 && count(old, "Denied") > 0;
+    let allows_duplicates =
+        old.status.conditions.iter().any(|condition| count(old, &condition.type_) > 1);
+
+    let mut seen = base::HashSet::default();
+    for (i, condition) in new.status.conditions.iter().enumerate() {
+        let item = at.index(i);
+        let type_ = condition.type_.as_str();
+        if type_.is_empty() && !allows_empty {
+            e.required(&item.child("type"), "");
+        }
+
+        let statuses: &[&str] = if FINAL_CONDITIONS.contains(&type_) {
+            &["True"]
+        } else {
+            &["False", "True", "Unknown"]
+        };
+        if condition.status.is_empty() {
+            e.required(&item.child("status"), "");
+        } else if !statuses.contains(&condition.status.as_str()) {
+            e.unsupported(&item.child("status"), &condition.status, statuses);
+        }
+
+        let contradicts = match type_ {
+            "Approved" => seen.contains("Denied"),
+            "Denied" => seen.contains("Approved"),
+            _ => false,
+        };
+        if contradicts && !allows_both {
+            e.invalid(at, type_, "Approved and Denied conditions are mutually exclusive");
+        }
+        if !seen.insert(type_) && !allows_duplicates {
+            e.duplicate(&item.child("type"), type_);
+        }
+    }
+}
+
+fn count(request: &CertificateSigningRequest, type_: &str) -> usize {
+    request.status.conditions.iter().filter(|condition| condition.type_ == type_).count()
 }
 
 fn signer(e: &mut Errors, name: &str, at: &Path) {

@@ -92,7 +92,9 @@ pub fn update(new: &Object, old: &Object, cx: &Ctx) -> Vec<FieldError> {
         return errors.take();
     }
     match cx.subresource {
-        Subresource::Status | Subresource::Approval => status::update(&mut errors, new, old),
+        Subresource::Status | Subresource::Approval => {
+            status::update(&mut errors, new, old, cx.subresource)
+        }
         _ => {
             immutable::before(&mut errors, new, old);
             if immutable::is_frozen(new) {

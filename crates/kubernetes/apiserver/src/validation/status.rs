@@ -10,9 +10,11 @@
 use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet};
 use api::batch::v1::Job;
+use api::certificates::v1::CertificateSigningRequest;
 use api::core::v1::{Node, Pod, Service};
 use api::networking::v1::Ingress;
 use api::resource::v1::ResourceClaim;
+use api::wire::Subresource;
 use base::Str;
 
 use super::check::Errors;
@@ -20,7 +22,7 @@ use super::ip;
 use super::path::Path;
 
 /// Validates a status update.
-pub fn update(e: &mut Errors, new: &Object, old: &Object) {
+pub fn update(e: &mut Errors, new: &Object, old: &Object, subresource: Subresource) {
     let at = Path::root("status");
     if let (Some(new), Some(old)) = (new.get::<Pod>(), old.get()) {
         pod(e, new, old, &at);
@@ -32,6 +34,8 @@ pub fn update(e: &mut Errors, new: &Object, old: &Object) {
         super::resource::status(e, new, old);
     } else if let (Some(new), Some(old)) = (new.get::<Job>(), old.get()) {
         super::batch::job_status(e, new, old);
+    } else if let (Some(new), Some(old)) = (new.get::<CertificateSigningRequest>(), old.get()) {
+        super::certificates::status(e, new, old, subresource);
     } else if let Some(node) = new.get::<Node>() {
         super::core::node_status(e, node);
     } else {

@@ -362,3 +362,60 @@ fn a_request_policy_fits_its_capacity() {
         ],
     );
 }
+
+/// Returns a CertificateSigningRequest with conditions such as `Approved=True Ready=False`.
+fn signing_request(conditions: &str) -> String {
+    let pairs = conditions.split(' ').filter_map(|condition| condition.split_once('='));
+    let items: Vec<String> =
+        pairs.map(|(type_, status)| format!("{{type: '{type_}', status: '{status}'}}")).collect();
+    object("CertificateSigningRequest", &format!("status: {{conditions: [{}]}}", items.join(", ")))
+}
+
+fn check_conditions(subresource: Subresource, old: &str, new: &str, expected: &str) {
+    let (old, new) = (signing_request(old), signing_request(new));
+    check_write(subresource, &old, &new, &[expected]);
+
+    let compat = Compat::CURRENT.without(Change::StrictValidation);
+    let earlier = Ctx { subresource, compat, ..CX };
+    assert_eq!(told(&validation::update(&from_yaml(&new), &from_yaml(&old), &earlier)), "");
+}
+
+#[test]
+fn a_signing_request_has_one_decision() {
+    let check = |old, new, expected| check_conditions(Subresource::Approval, old, new, expected);
+    check("", "Approved=True Ready=Unknown", "");
+    check(
+        "Approved=True",
+        "Approved=True Denied=True",
+        r#"status.conditions: Invalid value: "Denied": Approved and Denied conditions are mutually exclusive"#,
+    );
+    check(
+        "Denied=True",
+        "Approved=True",
+        r#"status.conditions: Forbidden: updates may not remove a condition of type "Denied""#,
+    );
+    check("Approved=True Denied=True", "Approved=True Denied=True Ready=True", "");
+}
+
+#[test]
+fn a_signing_request_has_well_formed_conditions() {
+    let check = |new, expected| check_conditions(Subresource::Approval, "", new, expected);
+    check("=True", "status.conditions[0].type: Required value");
+    check("Ready=", "status.conditions[0].status: Required value");
+    check("Ready=True Ready=False", r#"status.conditions[1].type: Duplicate value: "Ready""#);
+    check(
+        "Approved=False",
+        r#"status.conditions[0].status: Unsupported value: "False": supported values: "True""#,
+    );
+}
+
+#[test]
+fn only_the_approval_subresource_decides_a_signing_request() {
+    check_conditions(Subresource::Status, "Approved=True", "Approved=True Failed=True", "");
+    check_conditions(
+        Subresource::Status,
+        "",
+        "Approved=True",
+        r#"status.conditions: Forbidden: updates may not add a condition of type "Approved""#,
+    );
+}
