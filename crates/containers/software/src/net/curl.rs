@@ -4,6 +4,7 @@
 //! - There is no progress meter, and transfers never run in parallel.
 //! - Client certificates aren't sent. With `--cacert`, every issuer is trusted, which a container
 //!   records as an assumption.
+//! - A CA file with other text than certificates gives the exit code 60 instead of 77.
 //! - In a container, `--connect-timeout` also limits the wait for the response.
 
 mod body;
@@ -37,6 +38,9 @@ const OPTIONS: &str = "o:=output O=remote-name w:=write-out H:=header X:=request
     --negotiate --netrc --next --no- --ntlm --pinned --post30 --preproxy --proto- --proxy --pubkey --quote \
     --random --range --raw --remote-header --request-target --sasl --service --skip --socks --speed --ssl --stderr \
     --telnet --tftp --time-cond --tls --trace --unix --variable --vlan";
+/// The distributions' bundles of public CAs, which simulated file systems don't contain.
+const SYSTEM_BUNDLES: [&str; 3] =
+    ["/etc/ssl/certs/ca-certificates.crt", "/etc/ssl/cert.pem", "/etc/pki/tls/certs/ca-bundle.crt"];
 /// The status codes that `--retry` treats as transient.
 const TRANSIENT: [u16; 6] = [408, 429, 500, 502, 503, 504];
 /// The maximum number of idle connections to keep.
@@ -69,6 +73,8 @@ pub struct Curl {
     authorities: Option<Str>,
     /// Whether it was given a CA other than the cluster's.
     pub(super) has_own_authority: bool,
+    /// The path that `--cacert` names, if that file is missing or empty.
+    unusable_ca_file: Option<String>,
     /// The `--resolve` entries, each as `name:port:address`.
     resolve: Vec<String>,
     /// The `--connect-to` entries, each as `host:port:host:port`.
@@ -160,6 +166,8 @@ pub(super) fn start(
             curl.every = parse_rate(value).ok_or_else(|| Output::error(usage, 2))?;
         } else if option == "cacert" {
             curl.authorities = Some(files.read(value).unwrap_or_default().into());
+            curl.unusable_ca_file =
+                (!has("k") && lacks_bundle(value, files)).then(|| value.to_string());
             curl.set(option, value);
         } else if option == "interface" {
             curl.source = Some(bind(value, invocation.from)?);
@@ -202,6 +210,16 @@ pub(super) fn start(
     let usage = "curl: try 'curl --help' or 'curl --manual' for more information\n";
     let call = curl.call().ok_or_else(|| Output::error(usage, 2))?;
     Ok((HttpClient::Curl(Box::new(curl)), call))
+}
+
+/// Returns whether a CA file is missing or empty. A stand-in's has other text than certificates, so
+/// that doesn't count.
+fn lacks_bundle(path: &str, files: &mut dyn ClientFiles) -> bool {
+    match files.read(path) {
+        // A file that is only assumed to be in an unknown image is empty, and has no entry.
+        Some(text) => text.trim().is_empty() && files.kind(path).is_some(),
+        None => !SYSTEM_BUNDLES.contains(&path),
+    }
 }
 
 /// Returns the source address for `--interface`.
@@ -421,6 +439,10 @@ impl Curl {
         if url.tls {
             made.trust = self.trust;
             made.authorities.clone_from(&self.authorities);
+        }
+        // curl loads the CA file after it has connected, and then sends nothing.
+        if url.tls && self.unusable_ca_file.is_some() {
+            made.payload = network::Payload::Connect;
         }
         if let Some(address) = self.resolve.iter().find_map(|text| {
             let (name, rest) = text.split_once(':')?;

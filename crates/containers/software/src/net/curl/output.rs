@@ -63,6 +63,13 @@ impl Curl {
 
     /// Returns the exit code and message of a failed request.
     pub(super) fn error(&self, trace: &Trace, is_redirected: bool) -> Option<(i32, String)> {
+        if let Some(path) = &self.unusable_ca_file
+            && self.url.tls
+            && trace.connected()
+        {
+            return Some((77, format!("error setting certificate file: {path}")));
+        }
+
         let HttpUrl { host, port, .. } = &self.url;
         let millis = trace.latency.as_millis();
         let received = match &trace.transfer {
@@ -149,6 +156,10 @@ impl Curl {
             Some(at) => format!("*   Trying {at}...\n"),
             None => String::new(),
         };
+
+        if self.url.tls && self.unusable_ca_file.is_some() {
+            return log;
+        }
 
         log += &certificate_lines(trace);
         if trace.connected()

@@ -15,6 +15,11 @@ const CURL_CANNOT_CONNECT: i32 = 7;
 /// Returns the trace of the client's current call. Without a real response, it ends the command.
 pub(super) fn request(cx: &mut Cx<'_>, client: &HttpClient, call: &Call) -> Result<Trace> {
     let url = client.url();
+    // A client that gives up after connecting, as curl does without its CA file, downloads nothing.
+    if matches!(call.payload, Payload::Connect) && url.starts_with("https:") {
+        return Ok(trace(200, Str::new()));
+    }
+
     let download = is_plain_get(call).then(|| cx.download(&url));
     let reason = match download {
         Some(Ok(body)) => return Ok(trace(200, body)),
