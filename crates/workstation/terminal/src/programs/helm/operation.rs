@@ -14,8 +14,7 @@ use kubectl::json_ext::{JsonExt, put};
 
 use super::hooks::{self, HookRun};
 use super::objects::{self, Goal};
-use super::stand_ins::Assumptions;
-use super::{Outcome, as_helm_error, plain, prepare, releases, storage};
+use super::{Outcome, as_helm_error, plain, prepare, releases, stand_ins, storage};
 
 const POLL_INTERVAL: Duration = Duration::millis(500);
 const TIMEOUT_DEFAULT: Duration = Duration::mins(5);
@@ -57,8 +56,6 @@ pub struct Operation {
     history: Vec<Release>,
     /// The revision that is being worked on, once it has been stored.
     release: Option<Release>,
-    /// What its stand-ins assume, until it has been applied.
-    assumptions: Vec<Assumptions>,
     timeout: Duration,
     /// When the current step times out.
     deadline: Option<Instant>,
@@ -76,7 +73,6 @@ impl Operation {
             steps: vec![Step::Plan],
             history: Vec::new(),
             release: None,
-            assumptions: Vec::new(),
             timeout: args
                 .duration("timeout")?
                 .unwrap_or(TIMEOUT_DEFAULT)
@@ -102,9 +98,7 @@ impl Operation {
             (Step::Apply, Some(release)) => {
                 let previous = plan::replaced(&self.history, self.action);
                 apply(cx, release, previous, self.args.is("force-conflicts"))?;
-                for assumptions in std::mem::take(&mut self.assumptions) {
-                    assumptions.record(cx)?;
-                }
+                stand_ins::record_assumptions(cx, release)?;
             }
             (Step::Delete, Some(release)) => delete(cx, release)?,
             (Step::Wait, Some(release)) => {
@@ -217,7 +211,6 @@ impl Operation {
     /// Records a failure. Returns it, unless steps were queued that undo the change first.
     fn failed(&mut self, cx: &mut Cx<'_>, step: &Step, mut failure: Failure) -> Result<()> {
         self.steps.clear();
-        self.assumptions.clear();
         let Some(mut release) = self.release.take() else { return Err(failure) };
         if let Step::Hooks(run) = step {
             failure = run.abort(cx, &mut release, failure);

@@ -12,7 +12,7 @@ use kubectl::failure::{Failure, Result, fail, missing_file};
 use kubectl::flags::Args;
 use kubectl::json_ext::{JsonExt, object};
 
-use super::stand_ins::{self, Assumptions};
+use super::stand_ins;
 use super::{Outcome, charts, objects, plain, print, word};
 
 /// Reads `-f` and the `--set` family, in Helm's order of precedence.
@@ -188,13 +188,13 @@ pub fn install_crds(cx: &mut Cx<'_>, args: &Args) -> Result<Option<String>> {
     Ok(waits_for)
 }
 
-/// Renders a revision, and returns it with what its stand-ins assume. `current` is the one that it upgrades, if any.
+/// Renders a revision. `current` is the one that it upgrades, if any.
 pub fn release(
     cx: &mut Cx<'_>,
     args: &Args,
     (name, revision): (&str, i64),
     current: Option<&Release>,
-) -> Result<(Release, Vec<Assumptions>)> {
+) -> Result<Release> {
     let mut chart = charts::load(cx, args, chart_argument(args))?;
     let (mut values, namespace) = (values(cx, args)?, cx.place.namespace.clone());
     let reuses = args.is("reuse-values")
@@ -218,7 +218,8 @@ pub fn release(
     release.0.set("namespace", namespace);
     release.0.set("version", revision);
     check_objects(cx, args, &release, current)?;
-    Ok((release, Assumptions::of(&rendered)))
+    stand_ins::store_assumptions(&mut release, &rendered);
+    Ok(release)
 }
 
 /// Fails if an object has malformed metadata or an unknown kind, or would replace one of another owner.

@@ -2,15 +2,20 @@
 
 use api::{Json, Key};
 use compat::Change;
+use helm::release::Release;
 use helm::stand_in::{Notice, Repository};
 use helm::{Files, Rendered};
 use kubectl::cx::Cx;
 use kubectl::failure::{Result, not_simulated};
+use kubectl::json_ext::{JsonExt, object, put};
 
 use super::objects;
 
 /// How to get a chart that the simulator can't provide.
 pub const ADVICE: &str = "pull the chart yourself and drop its archive on the page";
+
+/// Where a revision keeps its assumptions. The real Helm ignores a field that it doesn't know.
+const ASSUMPTIONS: &str = "chart.orrery_assumptions";
 
 /// Returns the stand-ins for the repository or registry at an address.
 pub fn at(cx: &Cx<'_>, url: &str) -> Option<Repository> {
@@ -57,41 +62,43 @@ pub fn warn(cx: &mut Cx<'_>, rendered: &Rendered) {
     }
 }
 
-/// What is assumed about a stand-in's main workload, because it isn't the real chart's.
-#[derive(Clone, Debug)]
-pub struct Assumptions {
-    workload: Json,
-    messages: Vec<String>,
+/// Stores in a revision what is assumed about each stand-in's main workload, because it isn't the real
+/// chart's. A rollback can't find that out again, since a revision doesn't keep its subcharts.
+pub fn store_assumptions(release: &mut Release, rendered: &Rendered) {
+    let mut all = Vec::new();
+    for notice in &rendered.stand_ins {
+        let workload = rendered.manifests.iter().find(|manifest| {
+            manifest.source.starts_with(&notice.source_prefix)
+                && matches!(manifest.kind(), "Deployment" | "StatefulSet")
+        });
+        let Some(workload) = workload else { continue };
+
+        let values = notice.ignored_values.iter();
+        let unread: Vec<String> = values.map(|path| format!("the Helm value {path}")).collect();
+        let mut messages = vec![notice.introduction.clone()];
+        messages.extend(notice.differences.iter().cloned());
+        messages.extend(api::unread::message(&unread));
+
+        let identity = ["apiVersion", "kind", "metadata"];
+        all.push(object([
+            ("workload", object(identity.map(|key| (key, workload.object.look(key).clone())))),
+            ("messages", messages.into_iter().map(Json::from).collect()),
+        ]));
+    }
+
+    if !all.is_empty() {
+        put(&mut release.0, ASSUMPTIONS, Json::Array(all));
+    }
 }
 
-impl Assumptions {
-    /// Returns those of each stand-in in a rendered chart.
-    pub fn of(rendered: &Rendered) -> Vec<Assumptions> {
-        let mut all = Vec::new();
-        for notice in &rendered.stand_ins {
-            let workload = rendered.manifests.iter().find(|manifest| {
-                manifest.source.starts_with(&notice.source_prefix)
-                    && matches!(manifest.kind(), "Deployment" | "StatefulSet")
-            });
-            let Some(workload) = workload else { continue };
-
-            let values = notice.ignored_values.iter();
-            let unread: Vec<String> = values.map(|path| format!("the Helm value {path}")).collect();
-            let mut messages = vec![notice.introduction.clone()];
-            messages.extend(notice.differences.iter().cloned());
-            messages.extend(api::unread::message(&unread));
-            all.push(Assumptions { workload: workload.object.clone(), messages });
-        }
-        all
-    }
-
-    /// Records them. Applying the workload withdraws them, so that comes first.
-    pub fn record(&self, cx: &mut Cx<'_>) -> Result<()> {
-        let workload = objects::resolve(cx, self.workload.clone())?;
+/// Records a revision's assumptions. Applying a workload withdraws them, so that comes first.
+pub fn record_assumptions(cx: &mut Cx<'_>, release: &Release) -> Result<()> {
+    for assumptions in release.0.list(ASSUMPTIONS) {
+        let workload = objects::resolve(cx, assumptions.look("workload").clone())?;
         let key = Key::new(workload.namespace.as_str(), workload.name.as_str());
-        for message in &self.messages {
+        for message in assumptions.list("messages").iter().filter_map(Json::as_str) {
             cx.server.assume(workload.kind.0, &key, message);
         }
-        Ok(())
     }
+    Ok(())
 }

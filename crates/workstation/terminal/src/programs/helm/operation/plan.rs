@@ -127,8 +127,7 @@ impl Operation {
     pub(super) fn render(&mut self, cx: &mut Cx<'_>) -> Result<()> {
         let current = replaced(&self.history, self.action);
         let identity = (word(&self.args, 0), self.next_revision());
-        let (mut release, assumptions) = prepare::release(cx, &self.args, identity, current)?;
-        self.assumptions = assumptions;
+        let mut release = prepare::release(cx, &self.args, identity, current)?;
         match self.action {
             Action::Install => release.set_status("pending-install", "Initial install underway"),
             _ => release.set_status("pending-upgrade", "Preparing upgrade"),
