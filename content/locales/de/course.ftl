@@ -85,6 +85,7 @@ course-check-no-failure = Laut Text schlägt dieser Befehl fehl, aber er war erf
 course-check-no-failure-stand-in = Laut Text schlägt dieser Befehl fehl, aber mit dem Ersatz für das Image war er erfolgreich.
 
 course-verdict-stand-in = Orrery führt eines der Images nicht aus. Die Lernenden sehen deshalb Antworten oder Logs eines Ersatzes.
+course-verdict-stand-in-chart = Orrery hat für ein Helm-Chart einen eigenen Ersatz. Die Lernenden sehen deshalb weniger Objekte und Werte sowie andere Hinweise.
 course-verdict-stand-in-ignores = Das Kapitel braucht das Verhalten einer Anwendung oder eines Operators, aber Orrery führt deren Image nicht aus.
 course-verdict-download = Die Prüfung lädt nichts herunter. Auf der Seite können die Lernenden den Download erlauben.
 course-verdict-add-on = Das Kapitel verwendet danach ein Add-on oder ein Programm, das Orrery nicht ausführt.

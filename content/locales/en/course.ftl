@@ -85,6 +85,7 @@ course-check-no-failure = The text says that this command fails, but it succeede
 course-check-no-failure-stand-in = The text says that this command fails, but it succeeded with the image's stand-in.
 
 course-verdict-stand-in = Orrery doesn't run one of the images, so students see a stand-in's responses or logs.
+course-verdict-stand-in-chart = Orrery has its own stand-in for a Helm chart, so students see fewer objects and values, and other notes.
 course-verdict-stand-in-ignores = The chapter relies on what an application or operator does, but Orrery doesn't run its image.
 course-verdict-download = The check downloads nothing. In the page, students can allow the download.
 course-verdict-add-on = The chapter goes on to use an add-on or a program that Orrery doesn't run.

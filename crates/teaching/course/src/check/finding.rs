@@ -125,8 +125,9 @@ fn needs_download(words: &[&str], judgment: &Judgment, context: &Context<'_>) ->
 
     let names_download =
         words.iter().any(|word| word.starts_with("github.com/") || word.contains("/Downloads/"));
+    // The page can't download from an OCI registry, even if students allow it.
     let uses_repository = matches!(words, ["helm", "repo" | "search" | "dependency", ..])
-        || words.iter().any(|word| word.starts_with("oci://"));
+        && !words.iter().any(|word| word.starts_with("oci://"));
 
     judgment.lacks_internet
         || names_download && !judgment.is_gap

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{ChapterReport, ChapterVerdict, CommandReport, CommandResult, Finding};
 
 use super::actions::{Action, Plan};
-use super::command_kind::{changes_state, is_reading, views_application};
+use super::command_kind::{changes_state, has_word, is_reading, views_application};
 use crate::commands::{self, Interaction};
 
 /// A failed look at the cluster is a slip if there are this many working commands for each one.
@@ -251,17 +251,34 @@ fn without_blocker(
     let has_stand_in = observations.shows_stand_in || !observations.stand_ins.is_empty();
     let is_viewed = plan.opens_browser || !observations.views.is_empty();
     let sees_stand_in = reader.is_some() || has_stand_in && is_viewed;
+    let stand_in_reason = stand_in_reason(commands, has_stand_in && is_viewed);
 
     if let Some((cause, mut reason)) = first_help(commands, plan, observations) {
         if sees_stand_in {
-            reason = [t!("course-verdict-stand-in"), reason.as_str()].join(" ");
+            reason = [stand_in_reason, reason].join(" ");
         }
         (ChapterVerdict::WorksWithHelp, cause, reason)
     } else if sees_stand_in {
-        (ChapterVerdict::WorksWithStandIn, reader, t!("course-verdict-stand-in").into())
+        (ChapterVerdict::WorksWithStandIn, reader, stand_in_reason)
     } else {
         (ChapterVerdict::Works, None, String::new())
     }
+}
+
+/// Says whether students see a stand-in for a Helm chart, for an image's program, or for both.
+fn stand_in_reason(commands: &[CommandReport], views_image: bool) -> String {
+    let readers = commands.iter().filter(|it| !it.is_optional && it.finding == Finding::StandIn);
+    let (of_charts, of_images): (Vec<_>, Vec<_>) =
+        readers.partition(|it| has_word(&commands::words(&it.command), "helm"));
+
+    let mut sentences = Vec::new();
+    if !of_charts.is_empty() {
+        sentences.push(t!("course-verdict-stand-in-chart"));
+    }
+    if views_image || !of_images.is_empty() {
+        sentences.push(t!("course-verdict-stand-in"));
+    }
+    sentences.join(" ")
 }
 
 /// Returns the first reason why pressing each **Run** in order isn't enough, and the command it's about.

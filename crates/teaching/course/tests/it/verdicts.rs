@@ -336,7 +336,7 @@ fn a_comment_marker_in_a_sentence_hides_nothing() {
 
 #[test]
 fn a_missing_prerequisite_has_the_cause_of_its_chapter() {
-    let install = ("1.md", "$ helm install tides oci://charts.example.net/tides");
+    let install = ("1.md", "$ helm install tides https://charts.example.net/tides-1.0.0.tgz");
     let upgrade = ("2.md", "$ helm create next\n$ helm upgrade tides next");
     check_course(&[install, upgrade], &[NeedsDownload, NeedsDownload]);
 
@@ -509,6 +509,26 @@ fn a_chart_is_a_download_only_if_the_course_adds_its_repository() {
     check(install, Fails);
     let add = ("1.md", "$ helm repo add nowhere https://charts.example.net");
     check_course(&[add, ("2.md", install)], &[NeedsDownload, NeedsDownload]);
+}
+
+#[test]
+fn a_stand_in_for_a_chart_is_not_taken_for_an_image() {
+    let add = "$ helm repo add bitnami https://charts.bitnami.com/bitnami";
+    let install = format!("{add}\n$ helm install web bitnami/nginx");
+    let reason = check(&install, WorksWithStandIn).reason;
+    assert!(reason.contains("Helm chart") && !reason.contains("image"), "{reason}");
+
+    let run = "$ kubectl run shop --image=example.com/shop:1 --port=80\n$ kubectl logs shop";
+    let reason = check(&format!("{install}\n{run}"), WorksWithStandIn).reason;
+    assert!(reason.contains("Helm chart") && reason.contains("image"), "{reason}");
+}
+
+#[test]
+fn a_chart_that_the_page_cannot_fetch_is_not_a_download() {
+    let add = "$ helm repo add bitnami https://charts.bitnami.com/bitnami";
+    check(&format!("{add}\n$ helm install ci bitnami/jenkins"), NeedsRealCluster);
+    check("$ helm install ci oci://registry-1.docker.io/bitnamicharts/jenkins", NeedsRealCluster);
+    check("$ helm install tides oci://charts.example.net/tides", NeedsRealCluster);
 }
 
 #[test]
