@@ -1,9 +1,12 @@
 //! Checks the command lines of the control plane components and the kubelet, as they do at startup.
 //!
 //! Known deviations:
-//! - A valid flag changes nothing, unless it names etcd's data directory, or a file, a port or a
-//!   server that is then wrong. An assumption names the other flags that were added, changed or removed.
+//! - A valid flag changes nothing, unless it names etcd's data directory, an address to listen on, or
+//!   a file, a port or a server that is then wrong. An assumption names the other flags that were
+//!   added, changed or removed.
+//! - The API server listens on all addresses, whatever its `--bind-address` is.
 
+use core::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use base::{Duration, Instant, Str};
@@ -29,6 +32,7 @@ const FOLLOWED: [&str; 8] = [
 ];
 /// The endings of the flags whose value is a file.
 const FILE_FLAG_SUFFIXES: [&str; 4] = ["file", "config", "-certificate", "-key"];
+const ETCD_PEER_PORT: u16 = 2_380;
 const AUTHORIZERS: [&str; 6] = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"];
 
 /// The flags of a command line, as names without dashes and their values.
@@ -104,17 +108,69 @@ pub fn ignored_flags(words: &[&str]) -> Option<String> {
     let program = program.rsplit('/').next().filter(|name| NAMES.contains(name))?;
 
     let given = Flags::parse(program, args).ok()?;
-    let mut flags = given.except(&FOLLOWED);
+    let mut followed = FOLLOWED.to_vec();
+    if bind_address(program, &given).is_some() {
+        followed.push("bind-address");
+    }
+    let mut flags = given.except(&followed);
     flags.retain(|flag| !is_stock(program, flag));
 
     // Removing a flag changes as little as adding one.
     let stock = stock_manifest(program).lines().filter_map(|line| line.trim().strip_prefix("- --"));
     for name in stock.filter_map(|flag| flag.split('=').next()) {
-        if given.get(name).is_none() && !FOLLOWED.contains(&name) {
+        if given.get(name).is_none() && !followed.contains(&name) {
             flags.push(format!("the removal of --{name}"));
         }
     }
     api::unread::message(&flags)
+}
+
+/// Returns the addresses to which a control plane component's command line binds one of its ports,
+/// or `None` if the simulator doesn't follow that.
+pub(crate) fn listen_addresses(words: &[&str], port: u16) -> Option<Vec<IpAddr>> {
+    let (program, args) = words.split_first()?;
+    let program = program.rsplit('/').next().filter(|name| NAMES.contains(name))?;
+    let flags = Flags::parse(program, args).ok()?;
+    if program != "etcd" {
+        return Some(vec![bind_address(program, &flags)?]);
+    }
+
+    let flag = if port == ETCD_PEER_PORT { "listen-peer-urls" } else { "listen-client-urls" };
+    let Some(urls) = flags.get(flag) else { return Some(vec![Ipv4Addr::LOCALHOST.into()]) };
+    let suffix = format!(":{port}");
+    let mut addresses = Vec::new();
+    for url in urls.split(',') {
+        let authority = base::url::split_scheme(url).1.trim_end_matches('/');
+        addresses.extend(authority.strip_suffix(&suffix).and_then(own_address));
+    }
+    (!addresses.is_empty()).then_some(addresses)
+}
+
+/// Makes a control plane component's server refuse connections to the addresses that it isn't bound to.
+pub fn bind(server: &mut Server, words: &[&str]) {
+    for &(port, _) in &server.ports {
+        let Some(addresses) = listen_addresses(words, port) else { continue };
+        if addresses.iter().all(IpAddr::is_loopback) {
+            server.loopback.push(port);
+        }
+    }
+}
+
+/// Returns the `--bind-address` of the scheduler or the controller manager, if their node has it.
+fn bind_address(program: &str, flags: &Flags<'_>) -> Option<IpAddr> {
+    if !matches!(program, "kube-controller-manager" | "kube-scheduler") {
+        return None;
+    }
+    own_address(flags.get("bind-address").unwrap_or("0.0.0.0"))
+}
+
+/// Parses a host to which a process on the control plane node can bind.
+fn own_address(host: &str) -> Option<IpAddr> {
+    if host == "localhost" {
+        return Some(Ipv4Addr::LOCALHOST.into());
+    }
+    let ip: IpAddr = host.trim_matches(['[', ']']).parse().ok()?;
+    (ip.is_loopback() || ip.is_unspecified() || host == "172.18.0.2").then_some(ip)
 }
 
 /// Returns whether a flag is a Boolean, or `None` if the program has no such flag.

@@ -13,7 +13,7 @@ use api::core::v1::{Container, Pod, Volume};
 use api::evidence::{Detail, FileError};
 use api::expansion::expand;
 use base::{Duration, Str};
-use runtime::components::misconfigured;
+use runtime::components::{self, misconfigured};
 use runtime::container::Settings;
 use runtime::program::Program;
 use runtime::resolve::{ImageContext, memo, not_found};
@@ -118,7 +118,15 @@ impl Launch<'_> {
         }
         files.set_failure(resolved.cause);
         match resolved.program {
-            Ok(program) => self.prepare(program, assumed, files),
+            Ok(mut program) => {
+                if self.is_static
+                    && let Program::Server(server) = &mut program
+                {
+                    let words: Vec<&str> = command.iter().chain(&args).map(Str::as_str).collect();
+                    components::bind(Arc::make_mut(server), &words);
+                }
+                self.prepare(program, assumed, files)
+            }
             Err(error) => {
                 let error = self.missing_program(&command, &args, String::from(error));
                 Launched { assumed, ..error.into() }

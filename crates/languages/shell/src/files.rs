@@ -64,6 +64,17 @@ pub struct Device {
     pub name: Str,
     /// The type of its file system, or `None` for a raw block device.
     pub file_system: Option<Str>,
+    /// Its figures, if it holds more than the volume.
+    pub shared: Option<SharedDisk>,
+}
+
+/// A disk of which a volume uses only a part.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct SharedDisk {
+    /// Its size.
+    pub total_bytes: u64,
+    /// The space that is used by anything but the volume's stored files.
+    pub other_bytes: u64,
 }
 
 impl Mount {
@@ -126,6 +137,10 @@ pub trait Below {
     /// Returns whether the host derives the file with this key below [`Files::root`], so that a change
     /// would have no effect.
     fn is_derived(&self, _key: &str) -> bool {
+        false
+    }
+    /// Returns whether the writable layer has a disk to itself, whereas a container's shares its node's.
+    fn has_own_disk(&self) -> bool {
         false
     }
     /// Returns whether files may be large, and an append beyond the limit fails instead of dropping old lines.

@@ -2,13 +2,17 @@
 //!
 //! Known deviations:
 //! - A container's main process has all of its CPU and memory usage, and all of its ports.
+//! - Except for the control plane's, a server that is bound to the node's address is listed on all.
 //! - Shims, pause processes and a server's workers are only listed.
+
+use core::net::{IpAddr, Ipv4Addr};
 
 use base::path::base_name;
 use base::{Duration, Instant, Str, lit};
 use network::Protocol;
 
 use super::Machine;
+use crate::components::listen_addresses;
 use crate::container::{Container, Sandbox};
 use crate::node_files::{SOCKET, sandbox_id};
 
@@ -53,8 +57,8 @@ pub struct Listener {
     pub port: u16,
     /// The protocol.
     pub protocol: Protocol,
-    /// Whether it's bound to `127.0.0.1` instead of all addresses.
-    pub is_loopback: bool,
+    /// The address that it's bound to, which is `0.0.0.0` for all.
+    pub address: IpAddr,
 }
 
 /// Identifies a process in a container.
@@ -110,12 +114,12 @@ impl NodeProcess {
 impl Listener {
     /// Creates a TCP socket for all addresses.
     pub fn tcp(port: u16) -> Listener {
-        Listener { port, protocol: Protocol::Tcp, is_loopback: false }
+        Listener { port, protocol: Protocol::Tcp, address: Ipv4Addr::UNSPECIFIED.into() }
     }
 
     /// Creates a TCP socket for `127.0.0.1`.
     pub fn loopback(port: u16) -> Listener {
-        Listener { is_loopback: true, ..Listener::tcp(port) }
+        Listener { address: Ipv4Addr::LOCALHOST.into(), ..Listener::tcp(port) }
     }
 }
 
@@ -174,7 +178,7 @@ impl Machine {
                 process.millicores = container.recent_cpu(now, self.cpu_level);
                 process.memory_bytes = container.memory_used();
                 if sandbox.host_network {
-                    process.listeners = listeners(container, now);
+                    process.listeners = listeners(container, &process.command, now);
                 }
             }
             processes.push(process);
@@ -204,14 +208,25 @@ impl Machine {
 }
 
 /// Returns the sockets of a container's servers that have finished starting.
-fn listeners(container: &Container, now: Instant) -> Vec<Listener> {
+fn listeners(container: &Container, command: &str, now: Instant) -> Vec<Listener> {
+    let words: Vec<&str> = command.split(' ').collect();
+    let is_component = container.log.component.is_some();
+
     let mut listeners = Vec::new();
     for server in container.servers() {
         for &(port, protocol) in &server.ports {
+            if container.starting_on(port, now).is_some() {
+                continue;
+            }
+
             let is_loopback = server.loopback.iter().any(|bound| [0, port].contains(bound));
-            let listener = Listener { port, protocol, is_loopback };
-            if container.starting_on(port, now).is_none() && !listeners.contains(&listener) {
-                listeners.push(listener);
+            let default = if is_loopback { Ipv4Addr::LOCALHOST } else { Ipv4Addr::UNSPECIFIED };
+            let from_flags = if is_component { listen_addresses(&words, port) } else { None };
+            for address in from_flags.unwrap_or_else(|| vec![default.into()]) {
+                let listener = Listener { port, protocol, address };
+                if !listeners.contains(&listener) {
+                    listeners.push(listener);
+                }
             }
         }
     }

@@ -67,7 +67,7 @@ pub(super) fn device(volume: &PersistentVolume, position: usize) -> Arc<Device> 
         _ => format!("/dev/sd{}", char::from(b'b' + (position % 25) as u8)),
     };
     let file_system = (!is_raw(volume)).then(|| file_system(volume));
-    Arc::new(Device { name: name.into(), file_system })
+    Arc::new(Device { name: name.into(), file_system, shared: None })
 }
 
 fn file_system(volume: &PersistentVolume) -> Str {

@@ -83,7 +83,7 @@ fn resolve(source: &Source<'_>, mount: &VolumeMount, env: &Env) -> Option<Mount>
         }
         (_, Some(nfs)) => {
             let name = format!("{}:{}", nfs.server, nfs.path).into();
-            (None, Some(Arc::new(Device { name, file_system: Some(lit!("nfs4")) })))
+            (None, Some(Arc::new(Device { name, file_system: Some(lit!("nfs4")), shared: None })))
         }
         _ => (tmpfs_size(source, spec), None),
     };

@@ -361,7 +361,8 @@ fn file_systems<'a>(files: &'a Files<'_>) -> Vec<FileSystem<'a>> {
         |index| files.mounts.iter().any(|mount| mount.volume == index && mount.capacity.is_some());
     let on_disk = files.volumes.iter().enumerate().filter(|(index, _)| !has_own_size(*index));
     let volume_bytes: u64 = on_disk.map(|(_, tree)| size(tree)).sum();
-    let used = size(files.own) + volume_bytes + DISK_USED_BYTES;
+    let other_bytes = if files.below.has_own_disk() { 0 } else { volume_bytes + DISK_USED_BYTES };
+    let used = size(files.own) + other_bytes;
     let mut rows = vec![
         FileSystem { device: "overlay", used, free: files.free, mount_point: "/".into() },
         FileSystem { device: "tmpfs", used: 0, free: 64 << 20, mount_point: "/dev".into() },
@@ -372,7 +373,14 @@ fn file_systems<'a>(files: &'a Files<'_>) -> Vec<FileSystem<'a>> {
         let Some((device, _)) = mount.file_system() else { continue };
         let mut row =
             FileSystem { device, used, free: files.free, mount_point: mount.path.to_string() };
-        if let Some((capacity, free)) = mount.capacity.zip(files.volume_free(mount)) {
+        if let Some(disk) = mount.device.as_ref().and_then(|device| device.shared) {
+            let entries = files.volumes[mount.volume].iter();
+            let stored =
+                entries.filter(|(key, node)| !node.is_dir() && !files.below.is_derived(key));
+            let stored_bytes: u64 = stored.map(|(_, node)| node.size()).sum();
+            row.used = disk.total_bytes.min(disk.other_bytes + stored_bytes);
+            row.free = disk.total_bytes - row.used;
+        } else if let Some((capacity, free)) = mount.capacity.zip(files.volume_free(mount)) {
             row.used = capacity - free;
             row.free = free;
         } else if mount.memory {

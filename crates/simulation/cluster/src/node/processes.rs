@@ -153,8 +153,9 @@ impl Cluster {
     /// Returns whether a port of a node is bound to `127.0.0.1` only.
     pub(crate) fn is_loopback_port(&self, node: &str, port: u16) -> bool {
         let processes = self.processes_of(node);
-        let mut listeners = processes.iter().flat_map(|process| &process.listeners);
-        listeners.any(|listener| listener.port == port && listener.is_loopback)
+        let listeners = processes.iter().flat_map(|process| &process.listeners);
+        let mut on_port = listeners.filter(|listener| listener.port == port).peekable();
+        on_port.peek().is_some() && on_port.all(|listener| listener.address.is_loopback())
     }
 
     fn runs_without_pod(&self, component: ComponentKind, node: &str) -> bool {

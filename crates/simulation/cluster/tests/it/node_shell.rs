@@ -180,3 +180,63 @@ fn chroot_describes_the_node() {
     entrance.prefix = prefix.replace("debugger", pod.trim());
     entrance.check(LOGIN_ONLY);
 }
+
+#[test]
+fn the_terminal_has_a_disk_of_its_own() {
+    let mut terminal = Terminal::on("kind", 1);
+    let usage = |path: &str| format!("df -m {path} | awk 'NR == 2 {{print $2, $3, $4}}'");
+    let percent = "df . | awk 'NR == 2 {print $5}'";
+    terminal.prints(percent, "0%");
+    terminal.prints(&format!("seq 1000000 > numbers; {}", usage(".")), "32 6 25");
+
+    // The directories that it shares with the control plane node are on that node's disk.
+    let (_, shared) = terminal.run(&format!("fallocate -l 9G /var/lib/big; {}", usage("/var/lib")));
+    terminal.prints(&format!("docker exec kind-control-plane {}", usage("/")), shared.trim());
+}
+
+#[test]
+fn components_listen_where_their_flags_say() {
+    let mut terminal = Terminal::on("kubeadm", 1);
+    let addresses =
+        |name: &str| format!("ssh node1 ss -lntp | awk '/{name}/ {{print $4}}' | xargs");
+    terminal.prints(&addresses("kube-controller"), "127.0.0.1:10257");
+    terminal.prints(&addresses("kube-scheduler"), "127.0.0.1:10259");
+    terminal.prints(&addresses("etcd"), "127.0.0.1:2379 172.18.0.2:2379 127.0.0.1:2380");
+
+    let from_worker = "ssh node2 curl -sSk https://172.18.0.2:10259/healthz";
+    let from_itself = "curl -sSk https://127.0.0.1:10259/healthz";
+    terminal.fails(from_worker, "Failed to connect");
+    terminal.succeeds(from_itself, "");
+    terminal.succeeds(&format!("ssh node1 {from_itself}"), "");
+    terminal.succeeds("ssh node1 nc -z 127.0.0.1 2379 && ssh node2 nc -z 172.18.0.2 2379", "");
+
+    let manifest = "/etc/kubernetes/manifests/kube-scheduler.yaml";
+    terminal.succeeds(&format!("sed -i s/=127.0.0.1/=0.0.0.0/ {manifest}; sleep 40"), "");
+    terminal.prints(&addresses("kube-scheduler"), "0.0.0.0:10259");
+    terminal.succeeds(from_worker, "");
+    terminal.fails("kubectl get events -A | grep bind-address", "");
+}
+
+#[test]
+fn no_output_has_the_placeholders_of_the_manifests() {
+    let on_node = "ps -ef; crictl ps -a; crictl images; crictl inspect $(crictl ps -q); \
+        journalctl -u kubelet; cat /etc/kubernetes/manifests/* /var/log/containers/* /proc/*/cmdline";
+    let from_api = "kubectl get pods,daemonsets,controllerrevisions,nodes,events -A -o yaml";
+    let image = format!("registry.k8s.io/kube-scheduler:{}", api::version::FULL);
+
+    for (platform, command) in [
+        ("kubeadm", format!("ssh node1 '{on_node}'")),
+        ("kind", format!("docker exec kind-control-plane sh -c '{on_node}'")),
+        ("minikube", format!("minikube logs; minikube image ls; minikube ssh -- '{on_node}'")),
+    ] {
+        let mut terminal = Terminal::on(platform, 1);
+        for command in [command.as_str(), from_api] {
+            let (_, text) = terminal.run(command);
+            assert!(text.contains(&image), "{command} lacks {image}:\n{text}");
+            for placeholder in ["KUBERNETES_VERSION", "=ADDRESS", "ADDRESS:"] {
+                let line = text.lines().find(|line| line.contains(placeholder));
+                assert_eq!(line, None, "{command}");
+            }
+        }
+    }
+}

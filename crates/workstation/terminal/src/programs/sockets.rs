@@ -4,6 +4,8 @@
 //! - Only listening TCP and UDP sockets are listed, always with numeric addresses.
 //! - The ports that `kubectl port-forward` and `kubectl proxy` open on a node aren't listed.
 
+use core::net::SocketAddr;
+
 use base::Str;
 use network::Protocol;
 use runtime::machine::{Listener, NodeProcess};
@@ -75,8 +77,7 @@ pub(super) fn run(
 }
 
 fn describe(listener: &Listener, is_netstat: bool, has_protocol: bool) -> String {
-    let host = if listener.is_loopback { "127.0.0.1" } else { "0.0.0.0" };
-    let address = format!("{host}:{}", listener.port);
+    let address = SocketAddr::new(listener.address, listener.port).to_string();
     let protocol = listener.protocol.lower();
     let is_udp = listener.protocol == Protocol::Udp;
 

@@ -349,6 +349,10 @@ impl Below for ProvidedFiles {
         runtime::machine::is_derived(key)
     }
 
+    fn has_own_disk(&self) -> bool {
+        true
+    }
+
     fn keeps_whole_files(&self) -> bool {
         true
     }

@@ -5,9 +5,9 @@
 
 use std::sync::Arc;
 
-use base::{BTreeMap, Str};
+use base::{BTreeMap, Str, lit};
 use runtime::machine::is_derived;
-use shell::files::{Mount, Root, Tree};
+use shell::files::{Device, Mount, Root, SharedDisk, Tree, size};
 use shell::{Files, Processes};
 
 use crate::ClusterAccess;
@@ -84,8 +84,15 @@ pub(super) fn load(cluster: &mut dyn ClusterAccess) -> NodeVolumes {
     let mut mounts = Vec::new();
     if cluster.has_static_control_plane() && cluster.has_node(&node) && cluster.has_power(&node) {
         let capacity = cluster.node_disk_room(&node);
+        let device = Some(Arc::new(Device {
+            name: lit!("/dev/vda1"),
+            file_system: Some(lit!("ext4")),
+            shared: shared_disk(cluster, &node),
+        }));
         cluster.workstation_mut().node_mounts.slots.insert(0, Slot::new(node));
-        mounts.extend(SHARED.map(|path| mount(path, 0, capacity)));
+        for path in SHARED {
+            mounts.push(Mount { device: device.clone(), ..mount(path, 0, capacity) });
+        }
     }
     for slot in cluster.workstation_mut().node_mounts.slots.values_mut() {
         slot.has_derived_files = false;
@@ -94,6 +101,15 @@ pub(super) fn load(cluster: &mut dyn ClusterAccess) -> NodeVolumes {
     let mut volumes = vec![Arc::default(); SLOTS];
     refresh(cluster, &mut volumes);
     NodeVolumes { mounts, volumes }
+}
+
+/// Returns the kubelet's figures for a node's disk, so that the terminal's `df` agrees with the node's.
+fn shared_disk(cluster: &dyn ClusterAccess, node: &str) -> Option<SharedDisk> {
+    let usage = cluster.node_usage(node)?;
+    let files = cluster.node_files(node)?;
+    let used_bytes = (usage.disk_bytes - usage.disk_bytes_free) as u64;
+    let other_bytes = used_bytes.saturating_sub(size(&files));
+    Some(SharedDisk { total_bytes: usage.disk_bytes as u64, other_bytes })
 }
 
 fn refresh(cluster: &mut dyn ClusterAccess, volumes: &mut [Arc<Tree>]) {
