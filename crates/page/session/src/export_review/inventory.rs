@@ -25,6 +25,10 @@ use super::{REMOVED, notes};
 use crate::run::Run;
 use search::{Place, Text, Writer};
 
+/// The private key of the built-in TLS Secrets, in base64.
+const DEMO_KEY: &str = "MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgD/tVgNIvhJb8dvMf\
+    GdGljFrG6LXK3OGedrBJm9uMramhRANCAAR1kciyRIkZ07fn6rs02+8tUi6dTZrI\
+    m5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyPSsXs";
 /// The passwords of the built-in examples, scenes and templates.
 const MADE_UP: [&str; 7] = [
     "change-me",
@@ -436,11 +440,19 @@ impl Inventory {
 fn is_public(value: &str, known: &BTreeSet<String>) -> bool {
     let is_plain_public = |value: &str| {
         is_certificate(value)
+            || is_demo_key(value)
             || value.trim().is_empty()
             || MADE_UP.contains(&value)
             || known.contains(value)
     };
     is_plain_public(value) || decoded(value).is_some_and(|plain| is_plain_public(&plain))
+}
+
+/// Returns whether a text is the built-in private key, with or without its PEM markers.
+fn is_demo_key(text: &str) -> bool {
+    let text = text.trim().trim_start_matches("-----BEGIN PRIVATE KEY-----");
+    let body = text.trim_end_matches("-----END PRIVATE KEY-----");
+    body.chars().filter(|c| !c.is_whitespace()).eq(DEMO_KEY.chars())
 }
 
 /// Returns whether a text has nothing but certificates.
