@@ -39,6 +39,7 @@
   onSigterm: {after: 3s}
   logs:
   - NGINX Ingress controller
+  - "orrery: this log has no access log, and no warnings about an ignored Ingress, or a missing Service or TLS Secret."
   routes:
   - {path: /healthz, body: ok}
   defaultResponse: ok

@@ -317,6 +317,10 @@
     - '{"level":"info","msg":"Starting HTTP Server.","addr":":{{port}}"}'
     routes:
     - {path: /readyz, body: '{"status":"OK"}'}
+    - {path: /readyz/disable, method: POST, status: 202}
+    - {path: /readyz/enable, method: POST, status: 202}
+    - {path: /readyz/*, status: 405}
+    - {path: /panic, status: 500, body: "orrery: podinfo exits now. The real one sends no response.\n"}
     - {path: /healthz, body: '{"status":"OK"}'}
     - {path: /version, body: '{"commit":"unknown","version":"{{tag}}"}'}
     - {path: /status/404, status: 404, body: '{"status":404}'}
@@ -332,6 +336,10 @@
         # TYPE http_requests_total counter
     - {path: /, body: "{{=info}}"}
     - {path: /api/info, body: "{{=info}}"}
+    onRequest:
+    - {path: /readyz/disable, method: POST, routes: [{path: /readyz, status: 503}]}
+    - {path: /readyz/enable, method: POST, routes: [{path: /readyz, body: '{"status":"OK"}'}]}
+    - {path: /panic, log: '{"level":"info","msg":"Panic command received"}', exitCode: 255}
     texts:
       info: |
         {"hostname":"{{host}}","version":"{{tag}}","revision":"unknown","color":"{{$PODINFO_UI_COLOR|#34577c}}","message":"{{$PODINFO_UI_MESSAGE|greetings from podinfo}}","goos":"linux","goarch":"amd64"}

@@ -12,6 +12,7 @@ mod condition;
 mod description;
 pub mod fill;
 pub mod names;
+pub mod os_release;
 mod program;
 pub mod pull;
 mod read;

@@ -483,6 +483,7 @@ impl shell::Host for ContainerHost<'_> {
             files.user.uid == 0 && !self.image_context.is_open && !*self.has_skipped_program;
         let act = here.command(ask.words, input, last, &process_env)?;
         files.set_failure(process_env.take_cause());
+        let is_skipped = process_env.has_skipped_program() || here.is_unknown_program(name);
         self.note_guesses(name, process_env);
 
         // Without a TTY, a client reads all of its input, because a statement can span lines.
@@ -500,7 +501,12 @@ impl shell::Host for ContainerHost<'_> {
             }
             invocation::ProgramAction::Ends { takes, mut note, prints, code } => {
                 let is_silent = note.is_empty() && prints.is_empty() && code == 0;
-                if is_silent && is_installed && here.is_unknown_program(name) {
+                let has_own_programs = self.image_context.is_open || here.image.language;
+                let is_users_command =
+                    !ask.process.is_unattended() && ask.process.terminal != Some(0);
+                let needs_note = is_installed && here.is_unknown_program(name)
+                    || is_users_command && has_own_programs && is_skipped;
+                if is_silent && needs_note {
                     note = format!("orrery: {name} isn't run, and is assumed to succeed.\n").into();
                 }
 

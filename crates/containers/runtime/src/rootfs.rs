@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 use api::evidence::Detail;
 use base::{Duration, Instant, Str};
 use images::bases::{self, Base};
+use images::os_release;
 use shell::files::{Below, Kind, Node, ProcessRoot, Tree, below};
 use software::server::{DefaultResponse, Server};
 
@@ -51,11 +52,12 @@ fn base_of(image: &Image, name: &str, tag: &str) -> usize {
 /// Returns the known files of an image, without those that a running container generates.
 pub fn image_files(image: &Image, reference: &Reference) -> Tree {
     let mut tree = Tree::new();
-    if image.shell && !image.open {
-        let (name, tag) = match &image.built {
-            Some(built) => (built.base_name.as_str(), built.base_tag.as_str()),
-            None => (base::path::base_name(reference.short()), &*reference.tag),
-        };
+    let has_base = image.shell && !image.open;
+    let (name, tag) = match &image.built {
+        Some(built) => (built.base_name.as_str(), built.base_tag.as_str()),
+        None => (base::path::base_name(reference.short()), &*reference.tag),
+    };
+    if has_base {
         tree = at(base_of(image, name, tag)).files.clone();
     }
 
@@ -68,6 +70,11 @@ pub fn image_files(image: &Image, reference: &Reference) -> Tree {
     }
     for (path, text) in image.files.iter() {
         tree.insert(path.trim_start_matches('/').into(), Node::file(text.clone()));
+    }
+    for path in os_release::PATHS {
+        if has_base && let Some(text) = os_release::file(name, tag, path) {
+            tree.insert(path[1..].into(), Node::file(text));
+        }
     }
 
     tree.extend(image.built_files());
@@ -265,6 +272,25 @@ impl<'a> RootFs<'a> {
         node.clone()
     }
 
+    /// Returns a file that names the OS, if the image's tag decides it.
+    fn release_file(&self, path: &str) -> Option<Node> {
+        let context = &self.set.image_context;
+        if !os_release::PATHS.contains(&path)
+            || !context.image.shell
+            || context.description.is_some()
+        {
+            return None;
+        }
+        if let Some(text) = os_release::file(&context.name, &context.tag, path) {
+            return Some(Node::file(text));
+        }
+
+        // The catalog's `os` is that of the default variant, so it doesn't apply to `redis:alpine`.
+        let of_tag = bases::of_tag(&context.tag);
+        let is_variant = of_tag != bases::of_tag("") && of_tag == self.set.system;
+        if is_variant { self.system.files.get(&path[1..]).cloned() } else { None }
+    }
+
     /// Returns the directories that the image adds to its base OS.
     fn dirs(&self) -> impl Iterator<Item = &str> {
         self.set.image_context.image.directories.iter().map(|path| &path[1..])
@@ -375,6 +401,9 @@ impl Below for RootFs<'_> {
         // The kubelet mounts a world-writable file at the termination message path.
         if path == self.set.message_path {
             return Some(Node::new(Kind::File(Str::new(), 0), 0o666));
+        }
+        if let Some(node) = self.release_file(path) {
+            return Some(node);
         }
         let image_file =
             self.set.image_context.files().iter().find(|(candidate, _)| candidate == path);

@@ -20,8 +20,15 @@ const TRAEFIK_ASSUMPTION: &str = "The simulator doesn't run Traefik's routing, s
     any Ingress or IngressRoute.";
 const TRAEFIK_ADVICE: &str = "To route Ingresses, use the ingress add-on.";
 /// The settings that the simulated Redis reads for each command, or that match its fixed behavior.
-const REDIS_SIMULATED: [&str; 6] =
-    ["requirepass", "replicaof", "slaveof", "appendonly yes", "daemonize no", "protected-mode no"];
+const REDIS_SIMULATED: [&str; 7] = [
+    "requirepass",
+    "replicaof",
+    "slaveof",
+    "replica-read-only",
+    "appendonly yes",
+    "daemonize no",
+    "protected-mode no",
+];
 
 /// Applies configuration files and flags in the given format to a server. Returns the error that
 /// the server exits with.

@@ -208,7 +208,11 @@ impl<'a> Cx<'a> {
             Err(error @ (DownloadError::Address | DownloadError::TooLarge)) => {
                 self.report_gap_note(&error.to_string());
             }
-            Err(error @ (DownloadError::NoNetwork | DownloadError::NotRequested)) => {
+            Err(
+                error @ (DownloadError::NoNetwork
+                | DownloadError::NotRequested
+                | DownloadError::ReleaseAsset),
+            ) => {
                 self.report_download_note(&error.to_string());
             }
             _ => {}

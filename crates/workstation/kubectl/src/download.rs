@@ -9,6 +9,8 @@ pub enum DownloadError {
     NoNetwork,
     /// The host application didn't download the file before the command started.
     NotRequested,
+    /// The same for an asset of a GitHub release, which a web page can't download at all.
+    ReleaseAsset,
     /// The user didn't allow the request.
     Declined,
     /// The address isn't HTTPS, or has credentials.
@@ -51,9 +53,10 @@ pub enum DownloadError {
 }
 
 /// The codes of the errors that have no number. `web/storage/remote.js` reports the same words.
-const CODES: [(&str, DownloadError); 17] = [
+const CODES: [(&str, DownloadError); 18] = [
     ("no-network", DownloadError::NoNetwork),
     ("not-requested", DownloadError::NotRequested),
+    ("release-asset", DownloadError::ReleaseAsset),
     ("declined", DownloadError::Declined),
     ("address", DownloadError::Address),
     ("off", DownloadError::TurnedOff),
@@ -72,6 +75,15 @@ const CODES: [(&str, DownloadError); 17] = [
 ];
 
 impl DownloadError {
+    /// Returns the error for a resource that the host application hasn't downloaded.
+    pub fn not_requested(resource: &str) -> DownloadError {
+        let is_release_asset = resource.starts_with("https://github.com/")
+            && ["/releases/download/", "/releases/latest/download/"]
+                .iter()
+                .any(|part| resource.contains(part));
+        if is_release_asset { DownloadError::ReleaseAsset } else { DownloadError::NotRequested }
+    }
+
     /// Returns the error as one word. For `Status`, that is the number. A rate limit's minutes follow
     /// a hyphen, as in `limited-12`.
     pub fn code(self) -> String {
@@ -119,6 +131,11 @@ impl fmt::Display for DownloadError {
             DownloadError::NotRequested => {
                 "this command has no internet access; in the browser, run it on a line of its own \
                  (on a slide, press / and type it), and with `orrery run`, add --allow-downloads"
+            }
+            DownloadError::ReleaseAsset => {
+                "this command has no internet access, and GitHub doesn't let web pages read release \
+                 assets; in the browser, download the file yourself and drop it on the page, and with \
+                 `orrery run`, add --allow-downloads"
             }
             DownloadError::Declined => "you didn't allow the download",
             DownloadError::Address => {

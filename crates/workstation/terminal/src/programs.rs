@@ -235,6 +235,14 @@ impl Launch<'_, '_> {
     fn has_directory(&self) -> bool {
         self.ask.words[0] != self.name
     }
+
+    /// Returns whether a directory in `PATH` has a file with the command's name.
+    fn is_on_path(&self) -> bool {
+        let environment = self.ask.process.environment();
+        let Some(path) = environment.get("PATH") else { return false };
+        let mut places = path.split(':').map(|directory| format!("{directory}/{}", self.name));
+        places.any(|place| self.files.read(&place).is_some_and(|text| !text.is_empty()))
+    }
 }
 
 fn find(name: &str) -> Option<&'static Program> {
@@ -351,6 +359,7 @@ pub(crate) fn launch(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
         .or_else(|| node_js::reject_package_program(launch))
         .or_else(|| launch_session(launch))
         .or_else(|| packages::reject_refused_program(launch))
+        .or_else(|| unavailable::reject_standard_tool(launch))
 }
 
 /// Starts a command as a [`Session`], which also handles a bare `get` and the hints for missing programs.

@@ -6,6 +6,7 @@ use base::Str;
 use shell::{Env, Handle, Question, Start, Terminal, command};
 
 use super::{Container, Host, start};
+use crate::resolve::unknown;
 
 /// The I/O options of a command that runs in a container.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -32,6 +33,10 @@ impl Container {
 
     /// Runs a command in the container, sending its output to `stream`.
     pub fn exec(&mut self, words: &[Str], stream: u32, io: ExecIo, more: Env, host: &mut Host<'_>) {
+        if !io.is_unattended {
+            self.note_assumed_tool(words, stream, io, host);
+        }
+
         let set = self.set.clone();
         let process_table = self.process_table();
         let ExecIo { stdin, tty, is_unattended } = io;
@@ -57,6 +62,18 @@ impl Container {
         }
         process_table.streams.push((pid, stream));
         self.step(host, &mut |_, _| {});
+    }
+
+    /// Tells the user if a command starts a standard tool that the container's image is only assumed to have.
+    fn note_assumed_tool(&self, words: &[Str], stream: u32, io: ExecIo, host: &mut Host<'_>) {
+        let context = &self.set.image_context;
+        let Some(tool) = words.first().filter(|first| context.is_assumed_tool(first)) else {
+            return;
+        };
+
+        let note = format!("orrery: the image is unknown, and is assumed to have {tool}.\n");
+        host.streams.print(stream, if io.tty { 1 } else { 2 }, &note);
+        host.assumed.push(unknown::assumption_of_exec(&context.container).into());
     }
 
     /// Writes to the stdin of a stream. Stream 0 is the main process.

@@ -64,8 +64,7 @@ impl ImageContext {
 
         let path = join(folder, path);
         let directory = path.rsplit_once('/').map_or("", |(directory, _)| directory);
-        let is_tool = || is_userland(name) || knows(name) || software::net::knows(name);
-        if SYSTEM_DIRECTORIES.contains(&directory) || !is_tool() {
+        if SYSTEM_DIRECTORIES.contains(&directory) || !is_standard_tool(name) {
             return false;
         }
 
@@ -90,6 +89,14 @@ impl ImageContext {
         listens && self.image.command_line(&[], &[]) == words
     }
 
+    /// Returns whether a name or a path is a standard tool that the image is only assumed to have.
+    pub(crate) fn is_assumed_tool(&self, executable: &str) -> bool {
+        self.image.is_unknown()
+            && self.description.is_none()
+            && is_standard_tool(base_name(executable))
+            && !self.shadows_tool(executable, &self.folder)
+    }
+
     /// Notes the guess that an unknown image has the standard tool that its container starts.
     pub(super) fn assume_tool(&self, words: &[String], process_env: &ProcessEnv<'_>) {
         // The kubelet has its own assumption for the shell of `kubectl run -it`.
@@ -97,6 +104,10 @@ impl ImageContext {
             process_env.assume(unknown::assumption_of_tool(&self.container, &words[0]));
         }
     }
+}
+
+fn is_standard_tool(name: &str) -> bool {
+    is_userland(name) || knows(name) || software::net::knows(name)
 }
 
 fn find<'a>(image: &'a Image, name: &str, line: &Line<'_>) -> Option<&'a Behavior> {

@@ -91,6 +91,14 @@ pub fn assumption_of_tool(container: &str, tool: &str) -> String {
     )
 }
 
+/// Returns the assumption that an unknown image has the standard tools that a user runs in it.
+pub fn assumption_of_exec(container: &str) -> String {
+    format!(
+        "The simulator doesn't know the image of container {container}, and assumes that it has a shell and the \
+         standard tools. A distroless image doesn't, so exec fails with \"executable file not found\"."
+    )
+}
+
 /// Returns what is assumed about a stand-in that takes over from a script.
 pub fn assumption_of_server(image_context: &ImageContext, server: &Server) -> Assumption {
     assumption(image_context, &ProgramAction::Serves(Box::new(server.clone())))

@@ -3,9 +3,11 @@
 //! Known deviations:
 //! - There are no scripts, streams or subscriptions. Blocking commands return immediately.
 //! - A replica keeps no data, and forwards commands to its primary, which doesn't know its replicas.
+//! - A replica refuses writes only if it states `replica-read-only yes`, although that is the real default.
 //! - A transaction must arrive in one message, and keys expire at whole seconds.
 
 use base::path::base_name;
+use base::words::is_among;
 use base::{BTreeMap, Str, glob};
 use network::{LoginError, Refusal};
 
@@ -43,6 +45,13 @@ const FORWARDS: &str = "the simulated replica keeps no copy of the data, and for
     its primary. A real one refuses writes by default, and answers reads even while the primary is down.";
 const NO_REPLICAS: &str =
     "the simulated server doesn't know its replicas, so INFO always reports connected_slaves:0.";
+/// The comment that `redis-cli info` shows below the number of replicas.
+const UNCOUNTED: &str = "# orrery: the simulated server doesn't count its replicas";
+
+/// The commands that change keys.
+const WRITES: &str = "append blpop brpop decr decrby del expire flushall flushdb getdel getset hdel \
+    hincrby hmset hset incr incrby lpop lpush lrem ltrim mset persist rpop rpoplpush rpush sadd set setex \
+    setnx spop srem unlink zadd zincrby zrem";
 
 pub fn answer(
     store: &Store,
@@ -58,11 +67,16 @@ pub fn answer(
         } else {
             split(line)
         };
+        let mut reply = execute(store, &words, &question.password, at)?;
+
         // Drivers send INFO whenever they connect, but only a user reads this part of it.
-        if words.first().is_some_and(|name| name.eq_ignore_ascii_case("info")) {
+        if words.first().is_some_and(|name| name.eq_ignore_ascii_case("info"))
+            && let Reply::Text(Some(text)) = &mut reply
+        {
             at.assume(NO_REPLICAS);
+            *text = text.replace("# Keyspace", &format!("{UNCOUNTED}\n# Keyspace"));
         }
-        out += &execute(store, &words, &question.password, at)?.show(question.pretty);
+        out += &reply.show(question.pretty);
     }
     Ok(out)
 }
@@ -164,8 +178,12 @@ fn execute(
     let name = words.first().map(|word| word.to_lowercase()).unwrap_or_default();
     let is_local = matches!(name.as_str(), "ping" | "config" | "info" | "role" | "auth" | "echo");
     let leader = store.setting("replicaof").chain(store.setting("slaveof")).next();
+    let is_refused_write = leader.is_some()
+        && store.setting("replica-read-only").next() == Some("yes")
+        && is_among(&name, WRITES);
     if let Some((host, port)) = leader.and_then(|leader| leader.split_once(' '))
         && !is_local
+        && !is_refused_write
     {
         at.assume(FORWARDS);
         return Err((host.into(), port.trim().parse().unwrap_or(6379)));
@@ -176,6 +194,9 @@ fn execute(
             at.refusal = Some(Refusal::login("default", LoginError::of_password(password)));
         }
         return Ok(Reply::Error("NOAUTH Authentication required.".into()));
+    }
+    if is_refused_write {
+        return Ok(Reply::Error("READONLY You can't write against a read only replica.".into()));
     }
 
     let path = format!("{}/dump.rdb", store.folder);

@@ -79,6 +79,10 @@ fn redis_reports_config_and_forwards_to_its_primary() {
         "1) \"maxmemory-policy\"\n2) \"noeviction\"\n"
     );
     assert_eq!(run(&["replicaof leader 6379"], "get a"), "asks leader:6379");
+    let read_only = ["replicaof leader 6379", "replica-read-only yes"];
+    assert_eq!(run(&read_only, "get a"), "asks leader:6379");
+    assert!(run(&read_only, "SET a 1").starts_with("(error) READONLY"));
+    assert_eq!(run(&read_only[1..], "set a 1"), "OK\n");
     assert_eq!(run(&["requirepass secret"], "get a"), "(error) NOAUTH Authentication required.\n");
 }
 

@@ -36,6 +36,11 @@ impl Processes {
 }
 
 impl Process {
+    /// Returns whether no user reads the process's errors, as for a probe or a container's own script.
+    pub fn is_unattended(&self) -> bool {
+        self.guesses.is_unattended
+    }
+
     /// Notes the invented files and host commands that the current command used, and why it failed.
     pub(crate) fn weigh(&mut self, failure: Option<&Detail>, world: &mut World<'_>) {
         if world.files.below.take_invented() {

@@ -16,7 +16,7 @@ const NOT_A_TERMINAL: &str = "problems: the list can't be piped or redirected. R
 
 /// Runs `problems`, unless the user has a script of that name.
 pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
-    if launch.has_directory() || is_on_path(launch) {
+    if launch.has_directory() || launch.is_on_path() {
         return None;
     }
 
@@ -35,12 +35,4 @@ pub(super) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
     };
     launch.cluster.workstation_mut().request_problems(terminal as usize, format);
     Some(ProgramAction::success(Duration::ZERO, String::new()))
-}
-
-/// Returns whether a directory in `PATH` has a file with the command's name.
-fn is_on_path(launch: &Launch<'_, '_>) -> bool {
-    let environment = launch.ask.process.environment();
-    let Some(path) = environment.get("PATH") else { return false };
-    let mut places = path.split(':').map(|directory| format!("{directory}/{}", launch.name));
-    places.any(|place| launch.files.read(&place).is_some_and(|text| !text.is_empty()))
 }

@@ -4,6 +4,10 @@ use kubectl::commands::Outcome;
 use kubectl::cx::Cx;
 use kubectl::failure::{Failure, Result};
 use kubectl::report::ErrorKind;
+use runtime::resolve::tools::is_unsimulated;
+use shell::ProgramAction;
+
+use super::Launch;
 
 /// Returns whether a program has a hint.
 pub(super) fn knows(name: &str) -> bool {
@@ -18,6 +22,16 @@ fn advice(name: &str) -> Option<&'static str> {
 /// Returns the error for a package that can't be installed, or for one of its programs.
 pub(super) fn package_message(name: &str) -> String {
     message(name, advice(name).or_else(|| advice("apt")).unwrap_or_default())
+}
+
+/// Fails for a tool such as `mkfifo`, which a real machine has and the shell doesn't implement, unless
+/// the user has a script of that name.
+pub(super) fn reject_standard_tool(launch: &Launch<'_, '_>) -> Option<ProgramAction> {
+    let name = launch.name;
+    let is_lacking = is_unsimulated(name) && !launch.has_directory() && !launch.is_on_path();
+    is_lacking.then(|| {
+        ProgramAction::not_simulated(format!("{name}: this program isn't simulated\n"), 127)
+    })
 }
 
 fn message(name: &str, advice: &str) -> String {

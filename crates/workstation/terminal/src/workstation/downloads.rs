@@ -39,7 +39,7 @@ impl Workstation {
     pub fn downloaded(&self, resource: &str) -> Result<Str, DownloadError> {
         match self.sessions.downloads.results.get(resource) {
             Some(result) => contents(result),
-            None => Err(DownloadError::NotRequested),
+            None => Err(DownloadError::not_requested(resource)),
         }
     }
 
@@ -113,7 +113,8 @@ fn contents(result: &Downloaded) -> Result<Str, DownloadError> {
 impl KubectlContext<'_, '_> {
     pub(super) fn use_download(&self, resource: &str) -> Result<Str, DownloadError> {
         self.downloads.recorder.iter().for_each(|recorder| recorder.record(resource));
-        self.downloads.results.get(resource).map_or(Err(DownloadError::NotRequested), contents)
+        let result = self.downloads.results.get(resource);
+        result.map_or_else(|| Err(DownloadError::not_requested(resource)), contents)
     }
 
     /// Creates the files of a listing. Those that the log doesn't have yet are placeholders.

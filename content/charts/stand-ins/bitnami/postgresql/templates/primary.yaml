@@ -1,6 +1,7 @@
 {{- define "postgresql.image" -}}
 database:
   settings:
+  - local-auth md5
   {{- if include "postgresql.user" . }}
   - {{ `"user postgres {{$POSTGRES_POSTGRES_PASSWORD}}"` }}
   - {{ `"user {{$POSTGRES_USER}} {{$POSTGRES_PASSWORD}}"` }}

@@ -30,6 +30,8 @@ spec:
         - --replicaof
         - {{ $name }}-master-0.{{ $name }}-headless
         - "6379"
+        - --replica-read-only
+        - "yes"
         {{- end }}
         ports:
         - {name: redis, containerPort: 6379}

@@ -4,6 +4,8 @@
 //! - A user can connect from any host, and with any authentication plugin. Each is an assumption.
 //! - PostgreSQL also trusts a client in its own Pod that names the Pod's IP, because the Unix socket is
 //!   simulated as such a connection. For `psql`, that is an assumption.
+//! - Bitnami's PostgreSQL trusts local clients unless its settings have `local-auth`, as those of the
+//!   stand-in chart do. A login that relies on that is an assumption.
 //! - MySQL's entrypoint exits if `MYSQL_DATABASE` ends in a line break. Here, the server starts without
 //!   that database, as the real one does after a restart.
 
@@ -21,6 +23,9 @@ const USERS_FILE: &str = ".users";
 /// The number of the error for a role that doesn't exist. Drivers don't retry it with a password.
 const NO_SUCH_USER: u32 = 1449;
 
+const LOCAL_LOGIN: &str = "the simulated server accepted a local login without the right password. \
+    Bitnami's real image refuses that.";
+
 /// psql's own error if the server asks for a password and it has none.
 pub const NO_PASSWORD: &str = "fe_sendauth: no password supplied";
 
@@ -31,6 +36,10 @@ impl Session<'_, '_> {
         let Err(error) = self.check_login(question) else {
             if self.mysql && !self.is_local() && self.is_limited_to_hosts() {
                 self.assume(super::unenforced::ACCOUNT_HOSTS);
+            }
+            let is_bitnami = self.cx.subject.image.contains("bitnami");
+            if is_bitnami && self.is_trusted() && !self.accepts(&question.password) {
+                self.cx.assume(LOCAL_LOGIN);
             }
             return Ok(());
         };
@@ -116,8 +125,10 @@ impl Session<'_, '_> {
 
     /// Returns whether the server asks this client for no password.
     fn is_trusted(&self) -> bool {
+        let trusts_local = self.store.setting("local-auth").all(|method| method == "trust");
         !self.mysql
-            && (self.is_local() || self.store.setting("auth").any(|method| method == "trust"))
+            && (self.is_local() && trusts_local
+                || self.store.setting("auth").any(|method| method == "trust"))
     }
 
     /// Returns the names of the users that the settings and statements have created, sorted.
