@@ -182,7 +182,7 @@ FIELDS:
 
   type	<string>
     RollingUpdate replaces Pods gradually; Recreate terminates all old Pods
-    first.
+    first. RollingUpdate by default.
 $ kubectl explain svc.spec.ports --recursive
 KIND:       Service
 VERSION:    v1
