@@ -2,6 +2,8 @@
 #
 # name          The default cluster name, which replaces {name} below.
 # context       The kubeconfig context. `cluster` and `user` name its entries, and default to the same.
+# server        The API server's URL in the kubeconfig. {port} is a high port that follows from the name.
+# providerID    The nodes' `spec.providerID`, unless a cloud sets it. {node} is the node's name.
 # username      The common name of the administrator's certificate.
 # controlPlane  The control plane node, if the user sees one. `staticPods` runs the components as Pods,
 #               and `dedicated` taints the node if there are workers.
@@ -21,6 +23,7 @@
 minikube:
   name: minikube
   context: "{name}"
+  server: "https://127.0.0.1:{port}"
   username: minikube-user
   controlPlane: {name: "{name}", staticPods: true}
   workers: {count: 0, name: "{name}-m{nn}", first: 2}
@@ -31,6 +34,8 @@ minikube:
 kind:
   name: kind
   context: "kind-{name}"
+  server: "https://127.0.0.1:{port}"
+  providerID: "kind://docker/{name}/{node}"
   username: kubernetes-admin
   controlPlane: {name: "{name}-control-plane", staticPods: true, dedicated: true}
   workers: {count: 0, name: "{name}-worker{n>1}", first: 1}
@@ -41,6 +46,8 @@ kind:
 k3d:
   name: k3s-default
   context: "k3d-{name}"
+  server: "https://0.0.0.0:{port}"
+  providerID: "k3s://{node}"
   user: "admin@k3d-{name}"
   username: "system:admin"
   controlPlane: {name: "k3d-{name}-server-0"}
@@ -57,6 +64,7 @@ k3d:
 docker-desktop:
   name: docker-desktop
   context: docker-desktop
+  server: https://127.0.0.1:6443
   username: docker-for-desktop
   controlPlane: {name: docker-desktop, staticPods: true}
   workers: {count: 0, name: "desktop-worker{n>1}", first: 1}
@@ -69,6 +77,7 @@ docker-desktop:
 kubeadm:
   name: kubernetes
   context: "kubernetes-admin@{name}"
+  server: https://172.18.0.2:6443
   cluster: "{name}"
   user: kubernetes-admin
   username: kubernetes-admin
@@ -81,6 +90,7 @@ kubeadm:
 aws:
   name: orrery
   context: "arn:aws:eks:us-east-1:111122223333:cluster/{name}"
+  server: https://3F1A9C5E7B2D48069E4C1B7A5D0F8E23.gr7.us-east-1.eks.amazonaws.com
   username: kubernetes-admin
   workers: {count: 3, name: "ip-{ip}.ec2.internal"}
   provider: aws
@@ -90,6 +100,7 @@ aws:
 digitalocean:
   name: orrery
   context: "do-nyc3-{name}"
+  server: https://5c1e7a94-3b6d-4f28-9a07-d2e8b41c6f53.k8s.ondigitalocean.com
   user: "do-nyc3-{name}-admin"
   username: kubernetes-admin
   workers: {count: 3, name: "pool-workers-{id}"}

@@ -43,10 +43,13 @@ problem-call-no-service = Der Service { $name } existiert nicht.
 problem-call-observed = Die Pods senden Anfragen an { $address }.
 problem-cloud = Cloud-Ressourcen wie Load Balancer und Nodes werden weder erstellt noch aktualisiert.
 problem-component-on-node = { $component } auf { $node }
+problem-containerd = containerd, die Container-Runtime, ist gestoppt. Vorhandene Container laufen weiter, aber keiner wird gestartet oder gestoppt. Das simulierte kubelet beendet sich, bis containerd wieder läuft. Ein echtes bleibt aktiv und meldet „container runtime is down“.
+problem-containerd-stopped = containerd läuft nicht
 problem-controller-manager = Kein Controller arbeitet: Verlorene Pods werden nicht ersetzt, Rollouts und Endpoints ändern sich nicht.
 problem-denied = Aufrufe blockiert
 problem-dns-denied = DNS-Anfragen blockiert
 problem-etcd = Dieses etcd-Mitglied nimmt nicht an Schreibvorgängen teil. Ohne Quorum kann der API-Server keine Änderungen speichern.
+problem-etcd-stopped = Der API-Server erreicht etcd nicht. kubectl und die Controller können daher keine Objekte lesen oder ändern. Laufende Pods laufen weiter.
 problem-forbidden = API-Anfragen verboten
 problem-kube-proxy = Die iptables-Regeln des Nodes folgen Änderungen an Services und Endpoints nicht mehr.
 problem-kubelet-stopped = kubelet läuft nicht
@@ -134,6 +137,7 @@ summary-problem = { $symptom ->
 }
 summary-problem-missing = { $object } braucht { $missing }, aber dieses Objekt existiert nicht.
 summary-problem-component = { $component ->
+    [etcd] etcd ist ausgefallen: Der API-Server antwortet nicht, aber Pods laufen weiter.
     [kube-apiserver] Der API-Server ist ausgefallen: Nichts ändert sich, aber Pods laufen weiter.
     [kube-scheduler] Der Scheduler ist ausgefallen: Neue Pods bleiben Pending, die anderen laufen.
     [kube-controller-manager] Der Controller Manager ist ausgefallen: Verlorene Pods werden nicht ersetzt.
@@ -146,6 +150,7 @@ summary-problem-node = { $state ->
     [powered-off] { $name } hat keinen Strom, und die Control Plane weiß es noch nicht.
     [partitioned] { $name } ist nicht erreichbar, und die Control Plane weiß es noch nicht.
     [kubelet-stopped] Das kubelet von { $name } läuft nicht, und die Control Plane weiß es noch nicht.
+    [containerd-stopped] containerd auf { $name } läuft nicht, und die Control Plane weiß es noch nicht.
    *[lost] { $name } ist ausgefallen: Sein Status ist NotReady.
 }
 summary-problem-nodes = { $name } und { $others ->

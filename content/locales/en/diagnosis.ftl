@@ -43,10 +43,13 @@ problem-call-no-service = Service { $name } doesn't exist.
 problem-call-observed = Its Pods send requests to { $address }.
 problem-cloud = Cloud resources, such as load balancers and nodes, aren't created or updated.
 problem-component-on-node = { $component } on { $node }
+problem-containerd = containerd, the container runtime, is stopped. Existing containers keep running, but none are started or stopped. The simulated kubelet exits until containerd is back, whereas a real one stays active and reports "container runtime is down".
+problem-containerd-stopped = containerd not running
 problem-controller-manager = No controller reconciles: lost Pods aren't replaced, and rollouts and endpoints don't change.
 problem-denied = Calls denied
 problem-dns-denied = DNS lookups denied
 problem-etcd = This etcd member takes no part in writes. Without a quorum of members, the API server can't store changes.
+problem-etcd-stopped = The API server can't reach etcd, so kubectl and the controllers can't read or change objects. Running Pods keep running.
 problem-forbidden = API requests forbidden
 problem-kube-proxy = The node's iptables rules no longer follow changes to Services and endpoints.
 problem-kubelet-stopped = kubelet not running
@@ -134,6 +137,7 @@ summary-problem = { $symptom ->
 }
 summary-problem-missing = { $object } needs { $missing }, which doesn't exist.
 summary-problem-component = { $component ->
+    [etcd] etcd is down: the API server can't answer, but Pods keep running.
     [kube-apiserver] The API server is down: nothing changes, but Pods keep running.
     [kube-scheduler] The scheduler is down: new Pods stay Pending, the others keep running.
     [kube-controller-manager] The controller manager is down: lost Pods aren't replaced.
@@ -146,6 +150,7 @@ summary-problem-node = { $state ->
     [powered-off] { $name } has no power, and the control plane hasn't noticed yet.
     [partitioned] { $name } is unreachable, and the control plane hasn't noticed yet.
     [kubelet-stopped] The kubelet of { $name } is down, and the control plane hasn't noticed yet.
+    [containerd-stopped] containerd on { $name } is down, and the control plane hasn't noticed yet.
    *[lost] { $name } is down: its status is NotReady.
 }
 summary-problem-nodes = { $name } and { $others ->

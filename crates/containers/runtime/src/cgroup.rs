@@ -4,20 +4,31 @@
 //!
 //! Known deviations:
 //! - The files are read-only, and cover only CPU and memory. The slices of QoS classes have none.
-//! - The pause container has no cgroup.
+//! - The pause container has no cgroup, and a Pod's has no `cpu.stat` or `memory.events`.
+//! - `memory.events` is all zeros: there is no page cache to reclaim, and an OOM kill ends the cgroup.
 
 use api::Quantity;
 use api::core::v1::PodSpec;
+use base::Instant;
 use shell::files::{Kind, Node, Tree};
 
 use crate::container::{Sandbox, Settings};
+use crate::cpu::CpuUsage;
 use crate::resources;
 
 /// The directory of all Pods' cgroups in a node's filesystem.
 pub(crate) const PODS_DIRECTORY: &str = "sys/fs/cgroup/kubepods.slice/";
 
-const FILES: [&str; 5] =
-    ["cgroup.controllers", "cpu.max", "cpu.weight", "memory.current", "memory.max"];
+/// The files of a container's cgroup.
+pub(crate) const FILES: [&str; 7] = [
+    "cgroup.controllers",
+    "cpu.max",
+    "cpu.stat",
+    "cpu.weight",
+    "memory.current",
+    "memory.events",
+    "memory.max",
+];
 
 /// The settings and usage of a cgroup, in millicores and bytes.
 pub(crate) struct Cgroup {
@@ -25,16 +36,19 @@ pub(crate) struct Cgroup {
     cpu_limit: Option<i64>,
     memory_limit: Option<i64>,
     memory_used: i64,
+    /// The CPU usage, if the cgroup is a container's.
+    cpu: Option<CpuUsage>,
 }
 
 impl Cgroup {
-    pub fn of_container(settings: &Settings, memory_used: i64) -> Cgroup {
+    pub fn of_container(settings: &Settings, memory_used: i64, cpu: CpuUsage) -> Cgroup {
         let (node_cpu, node_memory) = settings.node;
         Cgroup {
             cpu_request: settings.cpu_weight,
             cpu_limit: (settings.cpu != node_cpu).then_some(settings.cpu),
             memory_limit: (settings.memory != node_memory).then_some(settings.memory),
             memory_used,
+            cpu: Some(cpu),
         }
     }
 
@@ -58,6 +72,7 @@ impl Cgroup {
             cpu_limit: limit("cpu").map(Quantity::milli_value),
             memory_limit: limit("memory").map(Quantity::value),
             memory_used,
+            cpu: None,
         }
     }
 
@@ -70,8 +85,12 @@ impl Cgroup {
                 let quota_micros = self.cpu_limit.map(|cpu| cpu.saturating_mul(100).max(1_000));
                 format!("{} 100000\n", limit(quota_micros))
             }
+            "cpu.stat" => self.cpu?.stat(self.cpu_limit),
             "cpu.weight" => format!("{}\n", weight(self.cpu_request)),
             "memory.current" => format!("{}\n", self.memory_used),
+            "memory.events" if self.cpu.is_some() => {
+                "low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0\n".into()
+            }
             "memory.max" => format!("{}\n", limit(self.memory_limit)),
             _ => return None,
         })
@@ -79,14 +98,15 @@ impl Cgroup {
 
     fn add_files(&self, directory: &str, tree: &mut Tree) {
         for name in FILES {
-            let file = Kind::File(self.file(name).unwrap_or_default().into(), 0);
+            let Some(text) = self.file(name) else { continue };
+            let file = Kind::File(text.into(), 0);
             tree.insert(format!("{directory}/{name}").into(), Node::new(file, 0o444));
         }
     }
 }
 
 /// Adds the cgroups of a running Pod and its containers to a node's files.
-pub(crate) fn add_pod(uid: &str, sandbox: &Sandbox, tree: &mut Tree) {
+pub(crate) fn add_pod(uid: &str, sandbox: &Sandbox, now: Instant, tree: &mut Tree) {
     let Some(pod) = &sandbox.cgroup_spec else { return };
     let parent = match api::qos::class_of(pod).to_ascii_lowercase().as_str() {
         "guaranteed" => "kubepods".to_string(),
@@ -98,7 +118,8 @@ pub(crate) fn add_pod(uid: &str, sandbox: &Sandbox, tree: &mut Tree) {
     let containers = sandbox.slots.iter().filter_map(|slot| slot.current.as_deref());
     for container in containers.filter(|container| container.running()) {
         let id = container.id.trim_start_matches("containerd://");
-        let cgroup = Cgroup::of_container(&container.set, container.memory_used());
+        let cgroup =
+            Cgroup::of_container(&container.set, container.memory_used(), container.cpu_usage(now));
         cgroup.add_files(&format!("{directory}/cri-containerd-{id}.scope"), tree);
         memory_used += cgroup.memory_used;
     }

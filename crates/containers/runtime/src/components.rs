@@ -242,14 +242,25 @@ pub fn is_etcd(url: &str) -> bool {
 pub fn etcd_error(urls: &str, ca: Option<&str>, client: Option<(&str, &str)>) -> Option<String> {
     let address = urls.split(',').next().unwrap_or_default();
     let address = base::url::split_scheme(address).1;
-    let why = match urls.split(',').any(is_etcd) {
-        true => format!("authentication handshake failed: {}", etcd_handshake(ca, client).err()?),
-        false => format!("Error while dialing: dial tcp {address}: connect: connection refused"),
-    };
-    Some(format!(
+    if !urls.split(',').any(is_etcd) {
+        return Some(etcd_refusal(address));
+    }
+
+    let why = format!("authentication handshake failed: {}", etcd_handshake(ca, client).err()?);
+    Some(grpc_error(address, &why))
+}
+
+/// Returns the gRPC error of a client of etcd, when nothing listens at the address.
+pub fn etcd_refusal(address: &str) -> String {
+    let why = format!("Error while dialing: dial tcp {address}: connect: connection refused");
+    grpc_error(address, &why)
+}
+
+fn grpc_error(address: &str, why: &str) -> String {
+    format!(
         "grpc: addrConn.createTransport failed to connect to {{Addr: \"{address}\"}}. \
          Err: connection error: desc = \"transport: {why}\""
-    ))
+    )
 }
 
 /// Returns a program that prints `text` and exits after a number of seconds.

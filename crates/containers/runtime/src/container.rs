@@ -272,6 +272,8 @@ impl Container {
     /// Applies `act` to the processes, runs them until they block, then handles signals, exits and
     /// OOM kills.
     fn step(&mut self, host: &mut Host<'_>, act: ProcessAction<'_>) {
+        let memory_used = self.memory_used();
+        let cpu_usage = self.cpu_usage(host.now);
         let Some(mut process_table) = self.process_table.take().filter(|_| self.running()) else {
             self.wake = self.due;
             return;
@@ -289,7 +291,8 @@ impl Container {
         let rootfs = RootFs::new(&set, host.hostname, now, &listening)
             .with_page(server)
             .with_proc(server, &neighbors, host.surroundings.kernel.clone())
-            .using(self.memory);
+            .using(memory_used)
+            .measured(cpu_usage, host.surroundings.disk_bytes);
         let files = Files {
             own: &mut self.files,
             mounts: &mounts,

@@ -4,6 +4,8 @@
 //! - The containers' shares of a contended node are recomputed every ten seconds.
 //! - Throttling slows requests, scripts and server startup, but not fixed-duration programs.
 //! - No request waits longer than [`WAIT_MAX`].
+//! - The counters of `cpu.stat` apply the current limit to the container's whole life. Every period
+//!   counts, even an idle one, and all time is user time.
 
 use base::{Duration, Instant};
 
@@ -11,6 +13,8 @@ use crate::container::Settings;
 
 /// The CFS period. One period's quota can be used in a burst.
 const PERIOD: Duration = Duration::millis(100);
+/// The longest pause that doesn't interrupt a run of work.
+const PAUSE_MAX: Duration = Duration::millis(10);
 /// The maximum throttling delay of a request.
 pub const WAIT_MAX: Duration = Duration::secs(10);
 
@@ -32,18 +36,66 @@ pub(crate) fn share(set: &Settings, level: Option<f64>) -> i64 {
     level.map_or(set.cpu, |level| set.cpu.min((level * set.cpu_weight as f64) as i64).max(1))
 }
 
+/// A container's CPU usage since its start.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct CpuUsage {
+    pub age: Duration,
+    pub used: Duration,
+    /// The constant load that it would have without a limit, in millicores.
+    pub load: i64,
+    /// The number of periods that requests or scripts have filled.
+    pub busy_periods: i64,
+}
+
+impl CpuUsage {
+    /// Returns the text of `cpu.stat` for a limit in millicores. Without one, the kernel counts no periods.
+    pub fn stat(&self, limit: Option<i64>) -> String {
+        let (mut periods, mut throttled, mut throttled_micros) = (0, 0, 0);
+        if let Some(limit) = limit {
+            periods = self.age.0 / PERIOD.0;
+            let quota_micros = (limit.saturating_mul(PERIOD.0) / 1_000).max(1);
+
+            // A period that was lost to other containers didn't use up its quota.
+            let busy = if self.load > limit { periods } else { self.busy_periods };
+            throttled = busy.min(periods).min(self.used.0 / quota_micros);
+
+            // Each waiting thread wants a whole CPU.
+            let wanted = (self.load.max(limit + 1) + 999) / 1_000 * 1_000;
+            throttled_micros = throttled.saturating_mul((wanted - limit) * PERIOD.0 / 1_000);
+        }
+
+        let used_micros = self.used.0;
+        format!(
+            "usage_usec {used_micros}\nuser_usec {used_micros}\nsystem_usec 0\nnr_periods {periods}\n\
+             nr_throttled {throttled}\nthrottled_usec {throttled_micros}\nnr_bursts 0\nburst_usec 0\n"
+        )
+    }
+}
+
 /// Queued work that is processed at a constant rate.
 #[derive(Clone, Copy, Debug, Default)]
 struct Backlog {
     until: Instant,
     milli: i64,
+    /// When the current run of work began.
+    since: Instant,
+    /// The number of whole periods in the earlier runs.
+    earlier_periods: i64,
 }
 
 impl Backlog {
     /// Adds work to the backlog. It gets half of the limit while the `other` backlog is busy.
     fn with(self, now: Instant, cost: Duration, limit: i64, other: Backlog) -> Backlog {
         let milli = if other.until > now + PERIOD { limit / 2 } else { limit }.clamp(1, 1 << 20);
-        Backlog { until: self.until.max(now) + Duration(cost.0 * 1_000 / milli), milli }
+        let until = self.until.max(now) + Duration(cost.0 * 1_000 / milli);
+        if now > self.until + PAUSE_MAX {
+            return Backlog { until, milli, since: now, earlier_periods: self.busy_periods(now) };
+        }
+        Backlog { until, milli, ..self }
+    }
+
+    fn busy_periods(self, now: Instant) -> i64 {
+        self.earlier_periods + (self.until.min(now) - self.since).0.max(0) / PERIOD.0
     }
 
     fn left(self, now: Instant) -> Duration {
@@ -100,6 +152,13 @@ impl CpuAccount {
         if self.sampled.0 == from {
             self.sampled.0 = to;
         }
+    }
+
+    /// Returns the number of periods in which work has waited for the quota.
+    pub(crate) fn busy_periods(&self, now: Instant, limit: i64) -> i64 {
+        // A script has one thread, which a whole CPU doesn't hold back.
+        let of_scripts = if limit < 1_000 { self.scripts.busy_periods(now) } else { 0 };
+        of_scripts.max(self.requests.busy_periods(now))
     }
 
     /// Returns whether any work is still queued.

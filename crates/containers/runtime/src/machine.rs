@@ -115,6 +115,8 @@ pub struct Machine {
     pub streams: Streams,
     /// Free disk space for containers, in bytes.
     pub free: u64,
+    /// The size of the disk, if a kubelet measures it.
+    pub disk_bytes: Option<u64>,
     /// The issuer of ServiceAccount tokens for the node's Pods.
     pub issuer: Issuer,
     /// The changes that apply to the run's latest command.
@@ -193,6 +195,7 @@ impl Machine {
             missing_accounts: Vec::new(),
             streams: Streams::default(),
             free: 80 << 30,
+            disk_bytes: None,
             issuer: Issuer::default(),
             compat: compat::Compat::CURRENT,
             timers: BTreeSet::new(),
@@ -648,6 +651,7 @@ impl Machine {
                     pod: sandbox.sysctls.clone(),
                     is_host_network: sandbox.host_network,
                 },
+                disk_bytes: self.disk_bytes,
                 effects: Vec::new(),
             },
         };

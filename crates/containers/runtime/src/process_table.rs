@@ -283,8 +283,18 @@ impl ContainerHost<'_> {
     }
 
     /// Has the node run a command.
+    /// Returns whether `ps` lists all of the node's processes even without options, as BusyBox's does.
+    fn has_busybox_on_node(&self) -> bool {
+        let context = self.image_context;
+        context.has_host_pid && matches!(context.name.as_str(), "alpine" | "busybox")
+    }
+
     fn call_node(&mut self, ask: &Ask<'_>, files: &Files<'_>) -> ProgramAction {
-        let (call, root) = (ToolCall::new(ask, files), files.root.clone());
+        let (mut call, root) = (ToolCall::new(ask, files), files.root.clone());
+        if call.name == "ps" && call.args.is_empty() {
+            call.args = vec!["-eo".into(), "pid,user,time,args".into()];
+        }
+
         let (container, instance) = Default::default();
         self.tool_calls.push(ContainerCall { container, instance, ask: ask.id, call, root });
         ProgramAction::Waits
@@ -303,6 +313,7 @@ impl shell::Host for ContainerHost<'_> {
     fn knows(&self, name: &str) -> bool {
         net::knows(name)
             || packages::MANAGERS.contains(&name)
+            || name == "ps" && self.has_busybox_on_node()
             || self.image_context.is_open
                 && matches!(name, "pgrep" | "pidof")
                 && self.runs_unknown_program()
@@ -318,6 +329,9 @@ impl shell::Host for ContainerHost<'_> {
         // Sockets belong to the network namespace, which `chroot` doesn't change.
         if programs::lists_sockets(words) {
             return self.pod_cidr.is_none() && !self.set.name.is_empty();
+        }
+        if self.image_context.has_host_pid && programs::may_see_node(words, files.user.uid) {
+            return true;
         }
         node_tools::has_node_root(files)
             && (programs::describes_node(words) || programs::refusal_after_chroot(words).is_some())

@@ -48,6 +48,7 @@ pub struct Start<'a> {
 /// Resolves a container's program, or returns the runtime's start error.
 pub fn program(start: &Start<'_>) -> Result<Program, String> {
     let image_context = ImageContext {
+        has_host_pid: false,
         image: Arc::new(start.image.clone()),
         name: start.image.name.clone(),
         tag: Str::new(),

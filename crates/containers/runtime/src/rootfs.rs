@@ -12,8 +12,9 @@ use shell::files::{Below, Kind, Node, ProcessRoot, Tree, below};
 use software::server::{DefaultResponse, Server};
 
 use super::container::Settings;
-use crate::cgroup::Cgroup;
+use crate::cgroup::{self, Cgroup};
 use crate::container::neighbors::Neighbor;
+use crate::cpu::CpuUsage;
 use crate::kernel::{self, Kernel};
 use crate::registry::{Image, Reference};
 use crate::resolve::ImageContext;
@@ -146,6 +147,9 @@ pub struct RootFs<'a> {
     listening: &'a str,
     /// The container's memory usage in bytes.
     used: i64,
+    cpu: CpuUsage,
+    /// The size of the node's disk, if it's known.
+    disk_bytes: Option<u64>,
     /// Whether a server is accessing the files. Servers create missing directories on demand.
     serves: bool,
     /// The path and content of the server's default `index.html`.
@@ -174,6 +178,8 @@ impl<'a> RootFs<'a> {
             now,
             listening,
             used,
+            cpu: CpuUsage::default(),
+            disk_bytes: None,
             serves: false,
             page: None,
             title: set.title.clone(),
@@ -193,6 +199,11 @@ impl<'a> RootFs<'a> {
     /// Sets the reported memory usage in bytes.
     pub fn using(self, used: i64) -> Self {
         RootFs { used, ..self }
+    }
+
+    /// Sets the reported CPU usage, and the size of the node's disk.
+    pub(crate) fn measured(self, cpu: CpuUsage, disk_bytes: Option<u64>) -> Self {
+        RootFs { cpu, disk_bytes, ..self }
     }
 
     /// Sets what `/proc` shows of the main server, the other containers and the kernel.
@@ -295,7 +306,7 @@ impl<'a> RootFs<'a> {
             "/proc/net/listening" => self.listening.into(),
             _ => {
                 let name = path.strip_prefix("/sys/fs/cgroup/")?;
-                Cgroup::of_container(self.set, self.used).file(name)?
+                Cgroup::of_container(self.set, self.used, self.cpu).file(name)?
             }
         })
     }
@@ -350,10 +361,9 @@ pub(crate) fn is_generated(path: &str) -> bool {
         || matches!(path, "/etc/hostname" | "/etc/mtab")
 }
 
-/// The generated files that directories list, apart from those of processes and kernel parameters.
+/// The generated files that directories list, apart from those of processes, kernel parameters and the cgroup.
 const PROC: &str = "/etc/hostname /proc/cpuinfo /proc/loadavg /proc/meminfo /proc/modules /proc/mounts \
-                    /proc/uptime /proc/version /sys/fs/cgroup/cgroup.controllers /sys/fs/cgroup/cpu.max \
-                    /sys/fs/cgroup/cpu.weight /sys/fs/cgroup/memory.current /sys/fs/cgroup/memory.max";
+                    /proc/uptime /proc/version";
 
 /// Returns whether a base OS file describes the same OS as the image's version of it, comparing
 /// `ID=` lines.
@@ -363,6 +373,10 @@ fn describes_same_os(node: &Node, image_file: &str) -> bool {
 }
 
 impl Below for RootFs<'_> {
+    fn disk_bytes(&self) -> Option<u64> {
+        self.disk_bytes
+    }
+
     fn node(&self, path: &str) -> Option<Node> {
         if is_generated(path)
             && let Some(node) = self.generated(path)
@@ -401,6 +415,11 @@ impl Below for RootFs<'_> {
                 add(path);
             }
         }
+        if "/sys/fs/cgroup/".starts_with(start) {
+            for name in cgroup::FILES {
+                add(&format!("/sys/fs/cgroup/{name}"));
+            }
+        }
         if self.set.image_context.image.shell {
             let files = below(&self.system.files, &start[1..]);
             files.for_each(|(rest, _)| add(&format!("{start}{rest}")));
@@ -413,8 +432,7 @@ impl Below for RootFs<'_> {
             .for_each(|dir| add(&format!("/{dir}")));
         let image_paths = self.set.image_context.files().iter().map(|(path, _)| path.as_str());
         let page = self.page.iter().map(|(path, _)| path.as_str());
-        let system =
-            matches!(start.get(..4), None | Some("/etc" | "/pro" | "/sys")).then_some(PROC);
+        let system = matches!(start.get(..4), None | Some("/etc" | "/pro")).then_some(PROC);
         let system = system.into_iter().flat_map(|all| all.split(' '));
         image_paths.chain(page).chain(system).filter(|path| path.starts_with(start)).for_each(add);
     }

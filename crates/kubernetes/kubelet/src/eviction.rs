@@ -305,13 +305,17 @@ impl Kubelet {
         let resource = starved.resource();
         let text = format!("Attempting to reclaim {resource}");
         self.node_event_of("Warning", "EvictionThresholdMet", text);
+        let field = format!("resourceName={resource:?}");
+        self.log_eviction(381, "attempting to reclaim", &field);
 
         // Remove unused images before evicting a Pod.
         if starved == PressureResource::Disk
             && available + self.remove_images(i64::MAX) >= threshold
         {
-            return;
+            let text = "able to reduce resource pressure without evicting pods.";
+            return self.log_eviction(388, text, &field);
         }
+        self.log_eviction(392, "must evict pod(s) to reclaim", &field);
 
         let rank = |usage: &&PodUsage| {
             let worker = &self.agent.workers[&usage.uid];
@@ -323,7 +327,9 @@ impl Kubelet {
             let worker = self.agent.workers.get(&usage.uid);
             worker.is_some_and(|w| w.stage == Stage::Syncing && priority(&w.pod) < CRITICAL)
         };
-        let Some(victim) = usages.iter().filter(is_evictable).min_by_key(rank) else { return };
+        let Some(victim) = usages.iter().filter(is_evictable).min_by_key(rank) else {
+            return self.log_eviction(444, "unable to evict any pods from the node", "");
+        };
 
         // The message gives whole KiB.
         let [threshold, available] =
@@ -363,8 +369,32 @@ impl Kubelet {
 
         worker.failed = Some((EVICTED, why.clone().into()));
         worker.grace = GRACE;
+        let meta = &worker.pod.metadata;
+        let field = format!("pod=\"{}/{}\"", meta.namespace, meta.name);
+        self.log_eviction(635, "pod is evicted successfully", &field);
         self.pod_event(uid, None, "Warning", "Evicted", why);
         self.terminate(uid);
+    }
+
+    /// Returns the eviction manager's latest log lines, oldest first.
+    pub fn eviction_log(&self) -> &[(Instant, Str)] {
+        &self.eviction_log
+    }
+
+    /// Logs the message that upstream's `eviction_manager.go` has at this line.
+    fn log_eviction(&mut self, line: u32, text: &str, fields: &str) {
+        let source = format!("eviction_manager.go:{line}");
+        let message = format!("\"Eviction manager: {text}\" {fields}");
+        let entry = runtime::components::klog('I', self.now, &source, message.trim_end());
+
+        let log = std::sync::Arc::make_mut(&mut self.eviction_log);
+        if log.len() == LOG_LINES_MAX {
+            // Lasting pressure repeats its lines with every check, so keep those that name a Pod longest.
+            let repeated =
+                log[..LOG_LINES_MAX / 2].iter().position(|(_, old)| !old.contains(" pod="));
+            log.remove(repeated.unwrap_or(0));
+        }
+        log.push((self.now, entry.into()));
     }
 
     /// Returns the reason and message if node pressure prevents admitting the Pod.
@@ -391,6 +421,8 @@ impl Kubelet {
 pub(crate) const DISRUPTED: Str = base::lit!("DisruptionTarget");
 /// The status reason of an evicted Pod.
 pub(crate) const EVICTED: Str = base::lit!("Evicted");
+/// The number of the eviction manager's log lines that a node keeps.
+const LOG_LINES_MAX: usize = 200;
 
 fn priority(pod: &Pod) -> i32 {
     pod.spec.priority.unwrap_or(0)

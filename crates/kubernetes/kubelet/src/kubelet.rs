@@ -43,6 +43,8 @@ pub struct Kubelet {
     pub(crate) sessions: BTreeMap<u32, crate::sessions::Session>,
     pub(crate) sessions_opened: u32,
     pub(crate) host_edits: crate::host::Edits,
+    /// The eviction manager's latest log lines, which outlast a restart.
+    pub(crate) eviction_log: Arc<Vec<(Instant, Str)>>,
 }
 
 /// The in-memory state of the kubelet process, which is lost when it stops.
@@ -167,7 +169,8 @@ impl Kubelet {
     pub fn new(config: NodeConfig, images: Arc<ImageRegistry>, seed: u64) -> Kubelet {
         let mut rng = Rng::stream(seed, &format!("kubelet/{}", config.name));
         let machine_rng = Rng::stream(seed, &format!("runtime/{}", config.name));
-        let machine = Machine::new(images, config.internal_ip, machine_rng);
+        let mut machine = Machine::new(images, config.internal_ip, machine_rng);
+        machine.disk_bytes = Some(config.ephemeral_storage.value() as u64);
         let now = Instant::START;
         let agent = KubeletState::new(&config, now, &mut rng);
         let boot_id = rng.uuid().into();
@@ -183,6 +186,7 @@ impl Kubelet {
             sessions: BTreeMap::new(),
             sessions_opened: 0,
             host_edits: Default::default(),
+            eviction_log: Arc::default(),
         }
     }
 

@@ -115,6 +115,10 @@ pub trait Below {
     fn take_invented(&self) -> bool {
         false
     }
+    /// Returns the size of the disk that [`Files::free`] is left of, if it's known.
+    fn disk_bytes(&self) -> Option<u64> {
+        None
+    }
     /// Returns whether the kernel's parameters are writable, as in a privileged container.
     fn is_privileged(&self) -> bool {
         false

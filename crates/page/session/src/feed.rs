@@ -446,10 +446,11 @@ pub fn infra(cluster: &Cluster) -> Infra {
     let replicas = |component| others.iter().filter(move |process| process.component == component);
     let runs = |component| replicas(component).map(|process| process.running).reduce(|a, b| a || b);
 
-    let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", cluster.server_running())];
+    let is_server_running = cluster.server_running() || cluster.api_server_lacks_etcd();
+    let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", is_server_running)];
     let members = cluster.etcd_members();
     match members.is_empty() {
-        true => parts.push(status_of(Kind::Etcd, "etcd", true)),
+        true => parts.push(status_of(Kind::Etcd, "etcd", !cluster.is_etcd_stopped())),
         false => parts.extend(members.iter().map(member)),
     }
     for (component, kind) in [

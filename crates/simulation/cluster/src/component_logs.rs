@@ -5,7 +5,8 @@
 //!
 //! Known deviations:
 //! - A log shows each write of its component, apart from those of Leases. At their default verbosity,
-//!   the real components log less. The lines about writes are the simulator's own.
+//!   the real components log less. The lines about writes are the simulator's own, and the log says so.
+//! - The API server logs once that it can't reach etcd, and loses that line when etcd is back.
 //! - A log has only its newest lines, and loses the line about an Event when that expires.
 //! - kube-proxy logs only its start.
 
@@ -15,7 +16,7 @@ use apiserver::http::Forward;
 use apiserver::ledger::WriteRecord;
 use base::{Instant, Str};
 use kubelet::LogOptions;
-use runtime::components::klog;
+use runtime::components::{etcd_refusal, klog};
 use runtime::log::{ComponentRun, Log};
 
 use crate::{Body, Cluster, ComponentKind};
@@ -24,6 +25,8 @@ use crate::{Body, Cluster, ComponentKind};
 const LINES_MAX: usize = 1_000;
 /// The number of writes that are searched for them.
 const WRITES_MAX: usize = 50_000;
+/// What the simulator's own lines have in place of a source file.
+pub(crate) const OWN_SOURCE: &str = "orrery";
 
 /// The sources of the controller manager's Events that aren't the names of its controllers.
 const EVENT_SOURCES: [&str; 6] = [
@@ -94,6 +97,9 @@ impl Cluster {
             writes.take_while(|write| write.time >= run.started && Some(write.revision) > after);
 
         let mut lines = Vec::new();
+        if after.is_none() {
+            lines.extend(self.lost_etcd_line(run));
+        }
         for write in writes {
             if write.kind.kind == "Lease" || run.ended.is_some_and(|ended| write.time > ended) {
                 continue;
@@ -113,6 +119,7 @@ impl Cluster {
         }
 
         if after.is_none() {
+            lines.push((run.started, notice(run).into()));
             lines.push((run.started, self.first_line(run).into()));
         }
         lines.reverse();
@@ -137,6 +144,15 @@ impl Cluster {
             _ => ("server_linux.go:137", "\"Using iptables Proxier\"".to_owned()),
         };
         klog('I', run.started, source, &message)
+    }
+
+    fn lost_etcd_line(&self, run: &ComponentRun) -> Option<(Instant, Str)> {
+        let at = self.etcd_data.closed_at.max(run.started);
+        let has_ended = run.ended.is_some_and(|ended| ended <= at);
+        if run.program != "kube-apiserver" || has_ended || !self.is_etcd_stopped() {
+            return None;
+        }
+        Some((at, klog('W', at, "logging.go:55", &etcd_refusal("127.0.0.1:2379")).into()))
     }
 
     fn scheduler_line(&self, write: &WriteRecord) -> Option<String> {
@@ -174,7 +190,7 @@ impl Cluster {
         }
 
         let message = format!("\"Sent write\" logger={actor:?} {}", describe(write));
-        Some(klog('I', write.time, "controller.go:1", &message))
+        Some(klog('I', write.time, OWN_SOURCE, &message))
     }
 
     /// Returns the names under which the controller manager writes.
@@ -200,6 +216,24 @@ impl Cluster {
     }
 }
 
+/// Returns the line that tells how a log differs from the real component's.
+fn notice(run: &ComponentRun) -> String {
+    let program = run.program;
+    let text = match program {
+        "kube-proxy" => "Only the start of kube-proxy's log is simulated.".to_owned(),
+        "kube-scheduler" => "A real kube-scheduler logs its decisions only with --v=2.".to_owned(),
+        _ => format!(
+            "Lines marked {OWN_SOURCE} are the simulator's own. A real {program} doesn't log each write."
+        ),
+    };
+
+    if program == "etcd" {
+        let fields = format!(r#""caller":"{OWN_SOURCE}","msg":"{text}""#);
+        return etcd_entry("info", run.started, &fields);
+    }
+    klog('I', run.started, OWN_SOURCE, &text)
+}
+
 fn api_server_line(write: &WriteRecord) -> Option<String> {
     if write.kind.kind == "Event" || write.cause.actor == "etcd" {
         return None;
@@ -207,12 +241,15 @@ fn api_server_line(write: &WriteRecord) -> Option<String> {
 
     let client = write.cause.actor.as_str();
     let message = format!("\"Stored write\" client={client:?} {}", describe(write));
-    Some(klog('I', write.time, "store.go:1", &message))
+    Some(klog('I', write.time, OWN_SOURCE, &message))
 }
 
 fn etcd_line(write: &WriteRecord) -> Option<String> {
     let key = apiserver::registry::of(write.kind)?.key(&write.key.namespace, &write.key.name);
-    let fields = format!(r#""msg":"applied write","key":"{key}","revision":{}"#, write.revision);
+    let revision = write.revision;
+    let fields = format!(
+        r#""caller":"{OWN_SOURCE}","msg":"applied write","key":"{key}","revision":{revision}"#
+    );
     Some(etcd_entry("debug", write.time, &fields))
 }
 

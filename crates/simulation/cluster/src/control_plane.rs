@@ -4,7 +4,8 @@
 //!
 //! Known deviations:
 //! - The components run from the start. Their Pods appear once the node is up.
-//! - The API server and etcd stop together when either Pod terminates.
+//! - Without etcd, the API server's container keeps running and fails requests at once. A real one lets
+//!   them time out, fails its liveness probe, and then exits after each start.
 //! - The components keep running while a fault powers off their node, which is recorded as an assumption.
 //! - A node has iptables rules before its first kube-proxy Pod runs, even if it never gets one.
 
@@ -162,16 +163,14 @@ impl Cluster {
         }
     }
 
-    /// Removes a component's static Pod manifests while a fault stops it (`hold`), and restores
-    /// them afterward.
+    /// Removes a component's static Pod manifest while a fault stops it (`hold`), and restores
+    /// it afterward.
     pub(crate) fn hold_static_pods(&mut self, component: ComponentKind, hold: bool) {
         let Some(pid) = self.static_pod_kubelet() else { return };
-        let names = STATIC_PODS
-            .iter()
-            .find(|(kind, _)| *kind == component)
-            .map_or(&[][..], |(_, names)| names);
-        if let Body::Kubelet(kubelet) = &mut self.processes[pid].body {
-            names.iter().for_each(|name| kubelet.hold_manifest(&file(name), hold));
+        if STATIC_PODS.iter().any(|(kind, _)| *kind == component)
+            && let Body::Kubelet(kubelet) = &mut self.processes[pid].body
+        {
+            kubelet.hold_manifest(&file(component.as_str()), hold);
         }
         let epoch = self.processes[pid].epoch;
         self.input(pid, epoch, Input::Wake);

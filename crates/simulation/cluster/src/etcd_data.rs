@@ -18,7 +18,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use api::Object;
-use base::Str;
+use base::{Instant, Str};
 use runtime::components::Flags;
 use runtime::etcd_files::{DATABASE_PATH, EtcdFile, Summary, WAL_PATH, write_data_directory};
 use runtime::machine::HOST;
@@ -48,6 +48,8 @@ pub(crate) struct EtcdData {
     database: Database,
     /// How often a database has been opened.
     opened: u64,
+    /// When a database was last closed.
+    pub closed_at: Instant,
     /// What happened, if etcd last started without data.
     pub loss: Option<Str>,
 }
@@ -207,6 +209,7 @@ impl Cluster {
         }
 
         let summary = self.save_etcd();
+        self.etcd_data.closed_at = self.now;
         let database = std::mem::replace(&mut self.etcd_data.database, Database::Closed(summary));
         let Database::Open { path, file } = database else { return };
 

@@ -13,9 +13,21 @@ impl Cluster {
     pub fn is_working(&self, component: ComponentKind) -> bool {
         match component {
             ComponentKind::ApiServer => self.server_running,
-            ComponentKind::Etcd(_) => self.store_answers(),
+            ComponentKind::Etcd(_) => self.store_answers() && !self.is_etcd_stopped(),
             _ => self.processes.replicas(component, "").any(|pid| self.processes[pid].running),
         }
+    }
+
+    /// Returns whether etcd's static Pod has stopped serving.
+    pub fn is_etcd_stopped(&self) -> bool {
+        !self.server_running && self.etcd_data.is_closed() && self.static_pod_kubelet().is_some()
+    }
+
+    /// Returns whether the API server's container runs, but serves nothing because etcd has stopped.
+    pub fn api_server_lacks_etcd(&self) -> bool {
+        self.is_etcd_stopped()
+            && self.has_power(self.control_plane())
+            && self.static_pod_serves(ComponentKind::ApiServer.as_str())
     }
 
     /// Returns whether a fault can be what stops a component.
@@ -40,8 +52,12 @@ impl Cluster {
     pub fn static_pod_error(&self, component: ComponentKind) -> Option<String> {
         let node = self.static_pod_node()?;
         let kubelet = self.kubelet(node)?;
-        let (_, names) = STATIC_PODS.iter().find(|(kind, _)| *kind == component)?;
-        let name = names.iter().find(|name| !self.static_pod_serves(name))?;
+        let is_etcd = matches!(component, ComponentKind::Etcd(_));
+        let name = if is_etcd { "etcd" } else { component.as_str() };
+        let has_pod = STATIC_PODS.iter().any(|(_, names)| names.contains(&name));
+        if !has_pod || self.static_pod_serves(name) {
+            return None;
+        }
 
         let pod = format!("{name}-{node}");
         let logged = [false, true].into_iter().find_map(|previous| {

@@ -101,6 +101,12 @@ impl Platform {
 
     /// Applies a node's own settings.
     pub(crate) fn configure_node(&self, number: usize, node: &mut kubelet::NodeConfig) {
+        if let Some(preset) = self.preset
+            && !node.external_cloud
+        {
+            node.provider_id = preset.provider_id(&self.name, &node.name);
+        }
+
         let Some(settings) = self.nodes.get(&number) else { return };
         node.pods = settings.pods_max.unwrap_or(node.pods);
         for (key, value) in &settings.labels {

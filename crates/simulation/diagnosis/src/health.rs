@@ -83,6 +83,9 @@ pub fn diagnose(cluster: &Cluster, place: &FieldRef) -> Vec<Finding> {
 /// Returns a finding if nothing can be read or written, so that any status may be out of date.
 fn api_outage(cluster: &Cluster, place: &FieldRef) -> Option<Finding> {
     let etcd = ComponentKind::Etcd(1);
+    if cluster.is_etcd_stopped() {
+        return stopped(cluster, place.clone(), etcd);
+    }
     [ComponentKind::ApiServer, etcd].into_iter().find_map(|it| stopped(cluster, place.clone(), it))
 }
 

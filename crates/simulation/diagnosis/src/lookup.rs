@@ -241,6 +241,7 @@ pub(crate) fn stopped(
     let name =
         if matches!(component, ComponentKind::Etcd(_)) { "etcd" } else { component.as_str() };
     let sentence = match component {
+        ComponentKind::Etcd(_) if cluster.is_etcd_stopped() => t!("problem-etcd-stopped").into(),
         ComponentKind::Etcd(_) => t!("health-no-quorum").into(),
         ComponentKind::Scheduler => t!("why-scheduling-scheduler-off").into(),
         ComponentKind::ControllerManager => t!("why-workload-controller-manager-off").into(),

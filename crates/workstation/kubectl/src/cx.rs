@@ -6,7 +6,7 @@ use base::{Instant, Str};
 use crate::DownloadError;
 use crate::custom;
 use crate::failure::{Failure, Result};
-use crate::home::Home;
+use crate::home::{Home, SERVER};
 use crate::json_ext::JsonExt;
 use crate::load::DryRun;
 use crate::report::{Change, ErrorKind, ErrorReport, ObjectReport, Report};
@@ -21,9 +21,6 @@ pub(crate) const CHUNK: usize = 500;
 
 /// The maximum number of full objects that a command holds in memory.
 pub(crate) const OBJECTS_MAX: usize = 10_000;
-
-/// The API server's address in connection errors.
-const SERVER: &str = "kubernetes.default:6443";
 
 /// The maximum output of a command, in bytes. The rest is dropped with a notice, and the command fails.
 /// A table of 150,000 Pods fits.
@@ -112,6 +109,15 @@ pub struct Scope {
     pub editor: String,
     /// The error of every request, if the kubeconfig leads to no running cluster.
     pub connection_error: Option<String>,
+    /// The API server's URL, if the kubeconfig has one.
+    pub server: Option<Str>,
+}
+
+impl Scope {
+    /// Returns the API server's URL as messages show it.
+    pub(crate) fn server_url(&self) -> &str {
+        self.server.as_deref().unwrap_or(SERVER)
+    }
 }
 
 /// The context of a running command.
@@ -278,10 +284,15 @@ impl<'a> Cx<'a> {
             headers.push(("content-type", body.0));
         }
 
-        let response = self.server.http(method, path, &headers, body.1);
+        let mut response = self.server.http(method, path, &headers, body.1);
         if self.place.level >= verbose::FROM {
-            let asked = verbose::LoggedRequest { method, path, headers: &headers, body: body.1 };
+            let server = self.place.server_url();
+            let asked =
+                verbose::LoggedRequest { server, method, path, headers: &headers, body: body.1 };
             self.out.push(2, &verbose::log_lines(self.place.level, self.now, &asked, &response));
+        }
+        if response.code == 0 && response.body.is_empty() {
+            response.body = refusal(self.place.server_url()).into_bytes();
         }
 
         for (name, value) in &response.headers {
@@ -527,12 +538,18 @@ fn warning_text(header: &str) -> String {
 /// The status code of a request that timed out on the server.
 const GATEWAY_TIMEOUT: u16 = 504;
 
+/// Returns the error for an API server that isn't listening at this URL.
+fn refusal(url: &str) -> String {
+    let address = base::url::split_scheme(url).1;
+    format!(
+        "The connection to the server {address} was refused - did you specify the right host or port?\n"
+    )
+}
+
 /// Parses a response as JSON, or converts it to an error.
 pub(crate) fn of_response(response: &Response) -> Result<Json> {
     match response.code {
-        0 if response.body.is_empty() => Err(Failure::Raw(format!(
-            "The connection to the server {SERVER} was refused - did you specify the right host or port?\n"
-        ))),
+        0 if response.body.is_empty() => Err(Failure::Raw(refusal(SERVER))),
         0 => Err(Failure::Raw(String::from_utf8_lossy(&response.body).into())),
         1..400 => Json::parse(&response.body)
             .map_err(|_| Failure::Plain("the server's answer is not JSON".into())),

@@ -51,7 +51,7 @@ pub struct Port {
 /// The name of the initial context and its cluster.
 pub(crate) const CONTEXT: &str = "orrery";
 pub(crate) const USER: &str = "kubernetes-admin";
-/// The API server's URL in the kubeconfig.
+/// The API server's URL in the kubeconfig, unless the platform has its own.
 pub(crate) const SERVER: &str = "https://kubernetes.default:6443";
 
 impl Home {
@@ -116,6 +116,13 @@ impl Home {
             "" => base::lit!("default"),
             namespace => namespace.into(),
         }
+    }
+
+    /// Returns the API server's URL in a context.
+    pub(crate) fn server_of(&self, context: &str) -> Option<Str> {
+        let name = self.named("contexts", context)?.text("context.cluster");
+        let server = self.named("clusters", name)?.text("cluster.server");
+        (!server.is_empty()).then(|| server.trim_end_matches('/').into())
     }
 
     /// Returns the error of every request through a context, if it leads to no running cluster.

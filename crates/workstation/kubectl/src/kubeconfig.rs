@@ -168,6 +168,8 @@ pub struct Access {
     pub context: Str,
     /// The name of the cluster entry.
     pub cluster: Str,
+    /// The API server's URL.
+    pub server: Str,
     /// The name of the user entry.
     pub user: Str,
     /// The common name of the client certificate. Empty for the default user, who needs none.
@@ -178,7 +180,13 @@ impl Default for Access {
     fn default() -> Access {
         let context = Str::from(crate::home::CONTEXT);
         let user = crate::home::USER.into();
-        Access { cluster: context.clone(), context, user, username: Str::new() }
+        Access {
+            cluster: context.clone(),
+            server: SERVER.into(),
+            context,
+            user,
+            username: Str::new(),
+        }
     }
 }
 
@@ -186,7 +194,7 @@ impl Access {
     /// Returns a kubeconfig's text with these entries. `selects` makes the context the current one.
     pub fn add_to(&self, kubeconfig: &str, selects: bool) -> std::result::Result<String, String> {
         let mut config = merge(&[(String::new(), parse(kubeconfig)?)]);
-        let mut cluster = object([("server", SERVER.into())]);
+        let mut cluster = object([("server", self.server.as_str().into())]);
         let mut user = Json::object();
         if !self.username.is_empty() {
             let pair = self.credentials();

@@ -89,6 +89,11 @@ pub trait Server {
         self.node().is_some()
     }
 
+    /// Returns the URL at which the platform publishes the API server.
+    fn published_url(&self) -> Option<Str> {
+        None
+    }
+
     /// Returns the changes that apply to the run's latest command.
     fn compat(&self) -> compat::Compat {
         compat::Compat::default()

@@ -2,7 +2,8 @@
 //! to them.
 //!
 //! Known deviations:
-//! - `hostPID` doesn't show the node's processes.
+//! - With `hostPID`, the node's tools list its processes, and signal them for root. `/proc` and `$$`
+//!   still describe the container alone.
 //! - A server's workers are only listed. They ignore signals, and keep their PIDs after a reload.
 //! - Each container numbers its processes in a range of its own, which a long script can outgrow.
 
@@ -54,6 +55,8 @@ pub struct Surroundings<'a> {
     pub siblings: [&'a [Slot]; 2],
     /// The kernel's settings.
     pub kernel: Kernel,
+    /// The size of the node's disk, if it's known.
+    pub disk_bytes: Option<u64>,
     /// Receives what the container does to them.
     pub effects: Vec<Effect>,
 }

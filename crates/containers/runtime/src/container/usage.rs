@@ -4,7 +4,7 @@ use base::{Duration, Instant};
 use shell::files::size;
 
 use super::{Container, Process, Settings};
-use crate::cpu::share;
+use crate::cpu::{CpuUsage, share};
 
 /// The CPU usage of an idle process, in millicores.
 const IDLE_MILLICORES: i64 = 1;
@@ -19,6 +19,16 @@ impl Container {
     pub fn cpu_time(&self, now: Instant) -> Duration {
         let steady = Duration(now.since(self.started).0 * self.steady_rate() / 1_000);
         self.used(now) + steady - self.denied(now)
+    }
+
+    /// Returns what the container's cgroup counts of its CPU usage.
+    pub(crate) fn cpu_usage(&self, now: Instant) -> CpuUsage {
+        CpuUsage {
+            age: now.since(self.started),
+            used: self.cpu_time(now),
+            load: self.any_server().map_or(0, |server| server.load),
+            busy_periods: self.cpu.as_ref().map_or(0, |cpu| cpu.busy_periods(now, self.set.cpu)),
+        }
     }
 
     /// Returns the millicores that the container has used in the last seconds.

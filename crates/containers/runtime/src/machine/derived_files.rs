@@ -109,7 +109,7 @@ impl Machine {
     pub fn write_cgroups(&self, disk: &mut Arc<Tree>, now: Instant) {
         let mut files = Tree::new();
         for (uid, sandbox) in self.pods().filter(|(_, sandbox)| sandbox.ready) {
-            cgroup::add_pod(uid, sandbox, &mut files);
+            cgroup::add_pod(uid, sandbox, now, &mut files);
         }
         replace_files(disk, &[cgroup::PODS_DIRECTORY], files, now);
     }

@@ -31,6 +31,13 @@ pub fn describes_node(words: &[String]) -> bool {
     PROCESS_TOOLS.contains(&name) || USAGE_TOOLS.contains(&name) || lists_sockets(words)
 }
 
+/// Returns whether the node answers a command line of this user in a Pod with `hostPID`. Only root
+/// may signal the node's processes.
+pub(crate) fn may_see_node(words: &[String], uid: u32) -> bool {
+    let name = base_name(&words[0]);
+    PROCESS_TOOLS.contains(&name) && (uid == 0 || !name.contains("kill"))
+}
+
 /// Returns whether a command line lists sockets. `netstat -r` runs `route` instead.
 pub fn lists_sockets(words: &[String]) -> bool {
     let name = base_name(&words[0]);

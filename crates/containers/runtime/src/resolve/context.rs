@@ -48,6 +48,8 @@ pub struct ImageContext {
     pub runs_to_completion: bool,
     /// Whether this is the Pod's only app container.
     pub alone: bool,
+    /// Whether the Pod is in its node's PID namespace.
+    pub has_host_pid: bool,
     /// Whether the container looks like an operator, which would reconcile custom resources on a
     /// real cluster.
     pub is_operator_image: bool,
@@ -70,6 +72,7 @@ impl PartialEq for ImageContext {
             && self.config_mounts == other.config_mounts
             && self.handler_words == other.handler_words
             && self.compat == other.compat
+            && self.has_host_pid == other.has_host_pid
             && self.sibling_ports == other.sibling_ports
             && (&self.ports, self.runs_to_completion, self.alone)
                 == (&other.ports, other.runs_to_completion, other.alone)
@@ -119,6 +122,7 @@ impl ImageContext {
 
         ImageContext {
             is_open: image.open || is_repackaged,
+            has_host_pid: pod.host_pid,
             compat: Default::default(),
             folder: image.folder_of(spec),
             image,

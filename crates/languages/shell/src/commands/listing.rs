@@ -345,7 +345,7 @@ pub(super) fn df(cx: &mut Cx<'_, '_>) -> Step {
         "Filesystem", "Used", "Available"
     );
     for FileSystem { device, used, free, mount_point } in rows {
-        let percent = used * 100 / (used + free).max(1);
+        let percent = (used * 100).div_ceil((used + free).max(1));
         cx.out += &format!(
             "{device:<20} {:>9} {:>9} {:>9} {percent:>3}% {mount_point}\n",
             cell(used + free),
@@ -362,6 +362,7 @@ fn file_systems<'a>(files: &'a Files<'_>) -> Vec<FileSystem<'a>> {
     let on_disk = files.volumes.iter().enumerate().filter(|(index, _)| !has_own_size(*index));
     let volume_bytes: u64 = on_disk.map(|(_, tree)| size(tree)).sum();
     let used = size(files.own) + volume_bytes + DISK_USED_BYTES;
+    let used = files.below.disk_bytes().map_or(used, |total| total.saturating_sub(files.free));
     let mut rows = vec![
         FileSystem { device: "overlay", used, free: files.free, mount_point: "/".into() },
         FileSystem { device: "tmpfs", used: 0, free: 64 << 20, mount_point: "/dev".into() },

@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - The journal has the starts, stops and startup errors of the services. Of the kubelet's other
-//!   messages it has only the errors that still apply, dated now.
+//!   messages it has only those about evictions, and the errors that still apply, dated now.
 
 use std::collections::VecDeque;
 

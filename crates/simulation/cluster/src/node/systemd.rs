@@ -2,7 +2,7 @@
 //!
 //! Known deviations:
 //! - Stopping containerd also ends the kubelet, which then fails to restart. A real kubelet keeps
-//!   running and reports that the container runtime is down.
+//!   running and reports that the container runtime is down. The journal says so.
 //! - containerd has no unit file or configuration, and restarts at once after a signal.
 
 use base::{Duration, Instant, Str};
@@ -13,6 +13,7 @@ use terminal::access::{JournalLine, SystemdAccess, Unit, UnitFiles, UnitStatus};
 
 use super::journal::Journal;
 use super::kubelet_config::{self, StartError};
+use crate::component_logs::OWN_SOURCE;
 use crate::engine::Event;
 use crate::{Cluster, Pid};
 
@@ -22,6 +23,10 @@ const RESTART: Duration = Duration::secs(10);
 /// The PID of each unit's first process. Those of later ones follow it.
 const FIRST_PIDS: [u32; 2] = [612, 812];
 const PIDS_EACH: u32 = 200;
+
+/// What the journal says while the kubelet fails because containerd is stopped.
+const RUNTIME_NOTE: &str = "containerd is stopped, so the simulated kubelet exits. A real kubelet that is \
+    already running stays active, and reports Ready=False with \"container runtime is down\".";
 
 /// The state of a node's systemd. A node that no one has worked on has the default.
 #[derive(Clone, Debug, Default)]
@@ -176,10 +181,18 @@ impl Cluster {
         let services = self.services.get(node).filter(|_| self.nodes.contains(node))?;
         match self.unit_failure(node, Unit::Kubelet) {
             Some(StartError::Exec(path)) => Some(format!("{path}: No such file or directory")),
+            Some(StartError::Exit(reason)) if services.containerd_stopped => {
+                Some(format!("containerd is stopped: {reason}"))
+            }
             Some(StartError::Exit(reason)) => Some(reason.clone()),
             Some(StartError::Signaled(_)) => None,
             None => services.server_error.clone(),
         }
+    }
+
+    /// Returns whether a node's container runtime has been stopped.
+    pub fn is_containerd_stopped(&self, node: &str) -> bool {
+        !self.is_unit_running(node, Unit::Containerd)
     }
 
     /// Boots a node's systemd, and returns whether it starts the kubelet.
@@ -222,6 +235,12 @@ impl Cluster {
     /// Returns the errors that a running kubelet would log now.
     fn current_kubelet_errors(&self, node: &str) -> Journal {
         let mut journal = Journal::default();
+        let pid = self.unit_pid(node, Unit::Kubelet);
+        if self.is_containerd_stopped(node) && self.unit_failure(node, Unit::Kubelet).is_some() {
+            let note = klog('I', self.now, OWN_SOURCE, RUNTIME_NOTE);
+            journal.program(self.now, Unit::Kubelet, pid, note);
+        }
+
         let kubelet = self.kubelet(node).filter(|_| self.is_unit_running(node, Unit::Kubelet));
         let Some(kubelet) = kubelet else { return journal };
 
@@ -232,14 +251,28 @@ impl Cluster {
             errors.push(("kubelet_node_status.go:106", message));
         } else if !self.server_running {
             let address = SERVER.trim_start_matches("https://");
-            let error = format!("dial tcp {address}: connect: connection refused");
+            let error = if self.api_server_lacks_etcd() {
+                "context deadline exceeded".to_owned()
+            } else {
+                format!("dial tcp {address}: connect: connection refused")
+            };
             let message = format!("\"Failed to ensure lease exists, will retry\" err={error:?}");
             errors.push(("controller.go:145", message));
         }
 
-        let pid = self.unit_pid(node, Unit::Kubelet);
         for (source, message) in errors {
             journal.program(self.now, Unit::Kubelet, pid, klog('E', self.now, source, &message));
+        }
+        journal
+    }
+
+    /// Returns what a node's kubelets have logged about evictions, each line with the PID of its time.
+    fn eviction_lines(&self, node: &str, stored: &[JournalLine]) -> Journal {
+        let mut journal = Journal::default();
+        for (at, text) in self.kubelet(node).into_iter().flat_map(kubelet::Kubelet::eviction_log) {
+            let start = stored.iter().rfind(|line| !line.is_from_systemd && line.at <= *at);
+            let pid = start.map_or(FIRST_PIDS[Unit::Kubelet as usize], |line| line.pid);
+            journal.program(*at, Unit::Kubelet, pid, text.to_string());
         }
         journal
     }
@@ -290,7 +323,13 @@ impl SystemdAccess for Cluster {
         let current = self.current_kubelet_errors(node);
         let stored =
             self.services.get(node).into_iter().flat_map(|services| services.journal.lines());
-        boot.lines().chain(stored).chain(current.lines()).cloned().collect()
+        let mut lines: Vec<JournalLine> = boot.lines().chain(stored).cloned().collect();
+        let evictions = self.eviction_lines(node, &lines);
+        for line in evictions.lines().chain(current.lines()) {
+            let index = lines.partition_point(|other| other.at <= line.at);
+            lines.insert(index, line.clone());
+        }
+        lines
     }
 
     fn reload_units(&mut self, node: &Str) {

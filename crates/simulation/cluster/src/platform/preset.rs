@@ -84,6 +84,7 @@ impl Preset {
         let context = filled("context").unwrap_or_default();
         let access = Access {
             cluster: filled("cluster").unwrap_or_else(|| context.clone()),
+            server: self.server(name).unwrap_or_else(|| defaults.access.server.clone()),
             user: filled("user").unwrap_or_else(|| context.clone()),
             username: filled("username").unwrap_or_default(),
             context,
@@ -114,6 +115,18 @@ impl Preset {
             balancer,
             ..defaults
         }
+    }
+
+    /// Returns the API server's URL for a cluster with this name.
+    fn server(&self, name: &str) -> Option<Str> {
+        // Docker picks a port from Linux's ephemeral range.
+        let port = 32_768 + base::Rng::stream(0, name).below(28_232);
+        Some(self.fields.look("server").as_str()?.replace("{port}", &port.to_string()).into())
+    }
+
+    /// Returns `spec.providerID` of a node of a cluster without a cloud, or an empty string.
+    pub(super) fn provider_id(&self, cluster: &str, node: &str) -> Str {
+        self.fields.text("providerID").replace("{name}", cluster).replace("{node}", node).into()
     }
 
     pub(super) fn has_dedicated_control_plane(&self) -> bool {

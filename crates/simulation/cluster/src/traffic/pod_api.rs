@@ -48,6 +48,16 @@ impl Cluster {
     ) -> Poll<()> {
         let body = request.body.as_bytes();
         self.secret_values.writes.add_request(&request.method, &request.path, body);
+        if self.api_server_lacks_etcd()
+            && request.tls
+            && let Some(check @ ("healthz" | "livez" | "readyz")) =
+                request.bare_path().strip_prefix('/')
+        {
+            let text =
+                format!("[+]ping ok\n[-]etcd failed: reason withheld\n{check} check failed\n");
+            journey.answered(API_WORK, HttpResponse::new(500, text));
+            return Poll::Ready(());
+        }
         if !self.server_running {
             journey.unanswered();
             return Poll::Ready(());

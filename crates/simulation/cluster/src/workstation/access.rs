@@ -99,6 +99,10 @@ impl ApiAccess for Cluster {
         self.server_running
     }
 
+    fn is_api_server_without_etcd(&self) -> bool {
+        self.api_server_lacks_etcd()
+    }
+
     fn api_server_address(&self) -> &'static str {
         apiserver::bootstrap::ADDRESS
     }

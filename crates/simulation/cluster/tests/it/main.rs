@@ -17,6 +17,7 @@ mod kubeconfig;
 mod kubectl_errors;
 mod limits;
 mod node_agreement;
+mod node_from_pods;
 mod node_programs;
 mod node_shell;
 mod node_volumes;

@@ -1,5 +1,5 @@
 //! Fills disks, kills processes and stops components at random, and checks after each step that a node's
-//! `df`, `free`, `ps`, `ss` and `crictl` agree with the API and the kubelet.
+//! `df`, `free`, `ps`, `ss`, `crictl` and logs agree with the API and the kubelet, also from inside a Pod.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,9 @@ const STEPS: usize = 12;
 const SETTLE: Duration = Duration::secs(25);
 
 const WORKLOADS: &str = "kubectl create deployment web --image=nginx:1.27 --replicas=3 && \
-    kubectl create deployment job --image=busybox:1.36 --replicas=2 -- sh -c 'sleep 1d; true'";
+    kubectl create deployment job --image=busybox:1.36 --replicas=2 -- sh -c 'sleep 1d; true' && \
+    kubectl run agent --image=busybox:1.36 \
+    --overrides='{\"spec\":{\"hostPID\":true,\"nodeName\":\"node2\"}}' -- sleep 1d";
 
 /// The programs of the static Pods and of kube-proxy, each with a port that it listens on.
 const PORTS: [(&str, u16); 5] = [
@@ -40,6 +42,8 @@ struct Listings {
     listeners: Vec<(u16, u32)>,
     /// The ID, the name and the PID of each running container.
     containers: Vec<(String, String, u32)>,
+    /// The kubelet's journal.
+    journal: String,
 }
 
 impl Listings {
@@ -75,6 +79,7 @@ impl Listings {
                 .iter()
                 .map(|row| (row[0].into(), row[1].into(), number(row[2])))
                 .collect(),
+            journal: terminal.run(&format!("ssh {node} journalctl -u kubelet")).1,
         }
     }
 
@@ -98,6 +103,9 @@ struct Coverage {
     stopped_kubelets: usize,
     stopped_components: usize,
     restarts: usize,
+    stopped_etcds: usize,
+    evictions: usize,
+    views_from_pods: usize,
 }
 
 /// Returns the names of the facts on which a node's tools disagree with each other, the kubelet or the API.
@@ -132,6 +140,15 @@ fn disagreements(
         return wrong;
     }
     if node == NODES[0] {
+        let has_etcd = seen.pid_of("etcd").is_some();
+        let is_server_running = cluster.server_running() || cluster.api_server_lacks_etcd();
+        expect("etcd's process", has_etcd == cluster.is_working(ComponentKind::Etcd(1)));
+        expect(
+            "API server's process",
+            seen.pid_of("kube-apiserver").is_some() == is_server_running,
+        );
+        coverage.stopped_etcds += usize::from(!has_etcd);
+
         for (component, program) in [
             (ComponentKind::Scheduler, "kube-scheduler"),
             (ComponentKind::ControllerManager, "kube-controller-manager"),
@@ -180,6 +197,11 @@ fn disagreements(
     for pod in
         pods.iter().filter_map(|pod| pod.get::<Pod>()).filter(|pod| pod.spec.node_name == node)
     {
+        // A Pod that the kubelet rejected under pressure never ran, so the eviction manager doesn't log it.
+        if pod.status.reason == "Evicted" && pod.status.message.starts_with("The node was low") {
+            expect("eviction in the journal", seen.journal.contains(pod.metadata.name.as_str()));
+            coverage.evictions += 1;
+        }
         for container in &pod.status.container_statuses {
             coverage.restarts += usize::from(container.restart_count > 0);
             if container.state.running.is_some() {
@@ -194,6 +216,34 @@ fn disagreements(
     wrong
 }
 
+/// Checks that kubectl and the API server's log blame etcd exactly when only that is down.
+fn check_etcd_errors(terminal: &mut Terminal, seen: &Listings) {
+    let lacks_etcd = seen.owner_of(6_443).is_some() && seen.owner_of(2_379).is_none();
+    let (_, answer) = terminal.run("kubectl get namespaces");
+    assert_eq!(answer.contains("can't reach etcd"), lacks_etcd, "{answer}");
+    assert_eq!(answer.contains("was refused"), seen.owner_of(6_443).is_none(), "{answer}");
+
+    if lacks_etcd {
+        let line = "ssh node1 'crictl logs --tail 1 $(crictl ps -q --name kube-apiserver)'";
+        terminal.succeeds(line, "127.0.0.1:2379: connect: connection refused");
+    }
+}
+
+/// Checks that the Pod `agent`, which has `hostPID`, sees its node's disk and processes.
+fn check_view_from_pod(terminal: &mut Terminal, seen: &Listings, coverage: &mut Coverage) {
+    let (status, text) =
+        terminal.run("kubectl exec agent -- sh -c 'df / | tail -1; pidof kubelet'");
+    if status != 0 {
+        return;
+    }
+
+    let words: Vec<&str> = text.split_whitespace().collect();
+    assert_eq!(number::<i64>(words[1]), seen.disk_kib, "{text}");
+    assert_eq!(number::<i64>(words[3]), seen.disk_kib_free, "{text}");
+    assert_eq!(Some(number(words[6])), seen.pid_of("/usr/bin/kubelet"), "{text}");
+    coverage.views_from_pods += 1;
+}
+
 /// Does something to the cluster, and returns what.
 fn disturb(terminal: &mut Terminal, rng: &mut Rng) -> String {
     let mut pick = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
@@ -204,7 +254,7 @@ fn disturb(terminal: &mut Terminal, rng: &mut Rng) -> String {
     let program = pick(&["nginx", "sleep", "kubelet", "containerd", "kube-proxy"]);
     let component = pick(&["kube-scheduler", "kube-controller-manager", "kube-apiserver"]);
 
-    let line = match rng.below(10) {
+    let line = match rng.below(12) {
         0 | 1 => format!("ssh {worker} fallocate -l {size} /srv/filler"),
         2 => format!("ssh {worker} rm -f /srv/filler"),
         3 => format!("kubectl exec deployment/job -- fallocate -l {size} /tmp/filler"),
@@ -212,6 +262,9 @@ fn disturb(terminal: &mut Terminal, rng: &mut Rng) -> String {
         6 => format!("ssh node1 killall {signal} {component}"),
         7 => format!("ssh {node} systemctl stop kubelet"),
         8 => format!("for node in {}; do ssh $node systemctl start kubelet; done", NODES.join(" ")),
+        9 => "ssh node1 'cd /etc/kubernetes; mv etcd.yaml manifests || mv manifests/etcd.yaml .'"
+            .into(),
+        10 => format!("ssh {worker} fallocate -l 75G /var/log/big.log"),
         _ => {
             let component = ComponentKind::Scheduler;
             let fault =
@@ -250,15 +303,25 @@ fn the_tools_agree_with_the_api_and_the_kubelet() {
                 let seen = Listings::read(&mut terminal, node);
                 let wrong = disagreements(&terminal, node, &seen, &mut coverage);
                 assert!(wrong.is_empty(), "seed {seed}, {node}: {wrong:?} after {steps:#?}");
+                match node {
+                    "node1" => check_etcd_errors(&mut terminal, &seen),
+                    "node2" => check_view_from_pod(&mut terminal, &seen, &mut coverage),
+                    _ => {}
+                }
             }
         }
     }
 
-    let Coverage { disk_pressure, stopped_kubelets, stopped_components, restarts } = coverage;
-    assert!(
-        ![disk_pressure, stopped_kubelets, stopped_components, restarts].contains(&0),
-        "{coverage:?}"
-    );
+    let counts = [
+        coverage.disk_pressure,
+        coverage.stopped_kubelets,
+        coverage.stopped_components,
+        coverage.restarts,
+        coverage.stopped_etcds,
+        coverage.evictions,
+        coverage.views_from_pods,
+    ];
+    assert!(!counts.contains(&0), "{coverage:?}");
 }
 
 /// Plants the fault of a tool that doesn't notice a change, by checking listings from before it.

@@ -191,3 +191,41 @@ fn wildcard_names_and_certificates_reach_the_ingress_controller() {
     terminal.succeeds("echo insecure > ~/.curlrc; curl -sS https://web.lan", "Welcome to nginx");
     terminal.fails("curl -q -sS https://web.lan", "curl: (60)");
 }
+
+/// Checks the server's URL in a platform's kubeconfig, and that kubectl and curl reach it there.
+#[track_caller]
+fn check_server(platform: &str, part: &str) {
+    let mut terminal = Terminal::on(platform, 1);
+    let (_, url) = terminal.run("kubectl config view -o jsonpath='{.clusters[0].cluster.server}'");
+    let url = url.trim();
+    assert!(url.contains(part), "{url}");
+    terminal.succeeds("kubectl cluster-info", &format!("control plane is running at {url}\n"));
+    terminal.prints(&format!("curl -sk {url}/healthz"), "ok");
+}
+
+#[test]
+fn each_platform_has_its_own_server_address() {
+    check_server("minikube", "https://127.0.0.1:");
+    check_server("kind", "https://127.0.0.1:");
+    check_server("k3d", "https://0.0.0.0:");
+    check_server("docker-desktop", "https://127.0.0.1:6443");
+    check_server("kubeadm", "https://172.18.0.2:6443");
+    check_server("aws", ".us-east-1.eks.amazonaws.com");
+    check_server("digitalocean", ".k8s.ondigitalocean.com");
+}
+
+#[test]
+fn a_kubeconfig_with_the_default_address_works_on_a_platform() {
+    let mut terminal = Terminal::on("kind", 0);
+    let edit = "kubectl config set-cluster kind-kind --server=https://kubernetes.default:6443";
+    terminal.succeeds(&format!("{edit} && kubectl get nodes"), "kind-control-plane");
+}
+
+#[test]
+fn the_nodes_of_kind_and_k3d_have_provider_ids() {
+    let mut terminal = Terminal::on("k3d", 0);
+    let ids = "kubectl get nodes -o jsonpath='{.items[*].spec.providerID}'";
+    terminal.prints(ids, "k3s://k3d-k3s-default-server-0");
+    terminal.succeeds("kind create cluster --name x", "");
+    terminal.prints(ids, "kind://docker/x/x-control-plane");
+}

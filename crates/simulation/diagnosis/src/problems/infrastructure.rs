@@ -28,7 +28,10 @@ const DRAINS_IN: Duration = Duration::secs(45);
 pub fn components(scan: &mut Scan<'_>) {
     let cluster = scan.cluster;
     let stopped = t!("problem-stopped");
-    if !cluster.server_running() {
+    if cluster.is_etcd_stopped() {
+        component(scan, "etcd", "", stopped, t!("problem-etcd-stopped"));
+    }
+    if !cluster.server_running() && !cluster.api_server_lacks_etcd() {
         component(scan, "kube-apiserver", "", stopped, t!("problem-api-server"));
     }
 
@@ -63,7 +66,9 @@ pub fn components(scan: &mut Scan<'_>) {
 fn component(scan: &mut Scan<'_>, name: &str, node: &str, title: &str, cause: &str) -> ProblemId {
     let is_unplugged =
         |kind| !faults(scan.cluster, &|it| scan.cluster.can_stop(it, kind)).is_empty();
-    let kind = ComponentKind::parse(name).filter(|kind| !is_unplugged(*kind));
+    let kind =
+        if name == "etcd" { Some(ComponentKind::Etcd(1)) } else { ComponentKind::parse(name) };
+    let kind = kind.filter(|kind| !is_unplugged(*kind));
     let error = kind.and_then(|kind| scan.cluster.static_pod_error(kind)).unwrap_or_default();
 
     scan.report(Problem {
@@ -99,7 +104,10 @@ pub fn nodes(scan: &mut Scan<'_>) {
 
         let changed =
             |type_: &str| instant(node.condition(type_).and_then(|it| it.last_transition_time));
-        let verdict = NodeState::of(node, node_fault(cluster, name));
+        let fault = node_fault(cluster, name);
+        let lacks_runtime =
+            fault == Some(NodeFault::KubeletStopped) && cluster.is_containerd_stopped(name);
+        let verdict = NodeState::of(node, fault);
         let (state, title, since) = match &verdict {
             NodeState::Lost => ("lost", "NotReady", changed("Ready")),
             NodeState::Unnoticed(NodeFault::PoweredOff) => {
@@ -107,6 +115,9 @@ pub fn nodes(scan: &mut Scan<'_>) {
             }
             NodeState::Unnoticed(NodeFault::Partitioned) => {
                 ("partitioned", t!("problem-unreachable"), cluster.now())
+            }
+            NodeState::Unnoticed(_) if lacks_runtime => {
+                ("containerd-stopped", t!("problem-containerd-stopped"), cluster.now())
             }
             NodeState::Unnoticed(_) => {
                 ("kubelet-stopped", t!("problem-kubelet-stopped"), cluster.now())
@@ -126,7 +137,10 @@ pub fn nodes(scan: &mut Scan<'_>) {
         };
 
         let summary = Some(t!("summary-problem-node", name, state));
-        let problem = Problem::new(object, Symptom::NodeDown, title, since);
+        let mut problem = Problem::new(object, Symptom::NodeDown, title, since);
+        if lacks_runtime {
+            problem.cause = Some(t!("problem-containerd").into());
+        }
         down.push((scan.report(Problem { summary, ..problem.marked(StatusIcon::Failed) }), object));
     }
 

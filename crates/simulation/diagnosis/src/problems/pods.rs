@@ -227,7 +227,10 @@ fn state(scan: &Scan<'_>, object: &Object, pod: &Pod, workload: &Object) -> Stat
     let since = pod.ready_condition().map_or(created, |ready| instant(ready.last_transition_time));
     if state == PodState::Failed {
         let is_history = is_of_finished_job(scan, object);
-        return if is_history { State::Fine } else { fault(Symptom::Failed, &word, mark, since) };
+
+        // kubectl's status column shows how an evicted Pod's container exited, such as Completed.
+        let title: &str = if pod.status.reason == "Evicted" { "Evicted" } else { &word };
+        return if is_history { State::Fine } else { fault(Symptom::Failed, title, mark, since) };
     }
     if let Some(cause) = node.or_else(|| unbound_claim(scan, pod)) {
         return State::Victim(cause);

@@ -208,7 +208,9 @@ fn missing_pods(scan: &mut Scan<'_>, object: &Object) {
     let since = scan.written(object.meta());
     let is_explained = scan.cause_of(object).is_some()
         || scan.replacing.contains(&subject(object))
-        || ["kube-controller-manager", "kube-apiserver"].iter().any(|it| scan.outage(it).is_some());
+        || ["kube-controller-manager", "kube-apiserver", "etcd"]
+            .iter()
+            .any(|it| scan.outage(it).is_some());
 
     if scan.has_lasted(since, CREATES_IN) && !is_explained {
         let title = t!("problem-pods-not-created");

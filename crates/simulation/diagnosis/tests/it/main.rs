@@ -5,6 +5,7 @@ mod containers;
 mod fixes;
 mod intent;
 mod network;
+mod nodes;
 mod objects;
 mod origins;
 mod references;

@@ -203,7 +203,12 @@ fn info(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         .list("serverAddressByClientCIDRs")
         .first()
         .map_or("", |entry| entry.text("serverAddress"));
-    let url = format!("https://{address}");
+
+    // The default kubeconfig's name for the server resolves only inside the cluster.
+    let url = match cx.place.server_url() {
+        crate::home::SERVER => format!("https://{address}"),
+        url => url.to_owned(),
+    };
     cx.print(&format!("Kubernetes control plane is running at {url}\n"));
 
     let services = resource::known("services");

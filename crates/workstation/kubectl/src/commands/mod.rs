@@ -271,6 +271,7 @@ pub fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
     let namespace = args.text("namespace").filter(|namespace| !namespace.is_empty());
     let namespace = namespace.map_or_else(|| cx.home.namespace_of(name), Str::from);
     let connection_error = cx.home.connection_error(name).filter(|_| !args.has("server"));
+    let server = cx.home.server_of(name);
     let user = context.map_or("", |context| context.text("context.user"));
     let user = args.text("user").filter(|_| by_user).unwrap_or(user).to_string();
 
@@ -285,7 +286,7 @@ pub fn place(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<Scope> {
     headers.extend(impersonation_headers(args, &user)?);
 
     let level = args.int("v")?.unwrap_or(0);
-    Ok(Scope { namespace, who: headers, level, connection_error, ..Scope::default() })
+    Ok(Scope { namespace, who: headers, level, connection_error, server, ..Scope::default() })
 }
 
 /// Returns the headers for `--as`, `--as-uid` and `--as-group`.
@@ -316,7 +317,11 @@ fn check_connection(cx: &mut Cx<'_>, args: &Args, by_user: bool) -> Result<()> {
     if let Some(name) = unknown("user", "users").filter(|_| by_user) {
         return fail(format!("auth info \"{name}\" does not exist"));
     }
-    if args.text("server").is_some_and(|server| !server.contains("kubernetes.default")) {
+
+    let own = cx.home.server_of(args.text("context").unwrap_or(cx.home.context()));
+    let is_other =
+        |server: &str| !server.contains("kubernetes.default") && own.as_deref() != Some(server);
+    if args.text("server").is_some_and(is_other) {
         cx.warn_of_gap("the simulator has only one API server, and ignores --server");
     }
     Ok(())

@@ -11,12 +11,13 @@ use crate::server::{Headers, Response};
 /// The lowest level that logs responses. The next level adds requests and headers, and the one
 /// after that adds bodies.
 pub(crate) const FROM: i64 = 6;
-const SERVER: &str = "https://kubernetes.default:6443";
 /// The lowest level that logs a request as a curl command.
 const CURL_LEVEL: i64 = 9;
 
 /// A request to log.
 pub(crate) struct LoggedRequest<'a> {
+    /// The API server's URL.
+    pub server: &'a str,
     pub method: &'a str,
     pub path: &'a str,
     pub headers: Headers<'a>,
@@ -31,7 +32,8 @@ pub(crate) fn log_lines(
     response: &Response,
 ) -> String {
     let head = klog_header('I', now, "round_trippers.go");
-    let target = format!("verb=\"{}\" url=\"{SERVER}{}\"", request.method, request.path);
+    let url = format!("{}{}", request.server, request.path);
+    let target = format!("verb=\"{}\" url=\"{url}\"", request.method);
     let logs_bodies = level > FROM + 1;
 
     let mut out = String::new();
@@ -43,7 +45,7 @@ pub(crate) fn log_lines(
         for (name, value) in request.headers {
             out += &format!(" -H {:?}", header(name, value));
         }
-        out += &format!(" '{SERVER}{}'\n >\n", request.path);
+        out += &format!(" '{url}'\n >\n");
     } else if level > FROM {
         out += &format!("{head} \"Request\" {target} headers=<\n");
         for (name, value) in request.headers {

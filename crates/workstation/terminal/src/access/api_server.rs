@@ -42,6 +42,11 @@ pub trait ApiAccess {
     /// Returns whether the API server is running.
     fn is_api_server_running(&self) -> bool;
 
+    /// Returns whether the API server accepts connections, but serves nothing because etcd has stopped.
+    fn is_api_server_without_etcd(&self) -> bool {
+        false
+    }
+
     /// Returns the API server's IP address.
     fn api_server_address(&self) -> &'static str;
 

@@ -144,8 +144,16 @@ impl Journaled for KubectlContext<'_, '_> {
     }
 }
 
+/// kubectl's error while the API server can't reach etcd.
+const WITHOUT_ETCD: &str = "Error from server (Timeout): the server was unable to return a response in \
+    the time allotted, but may still be processing the request\n\
+    # The API server can't reach etcd. A real one fails only after a long wait, and later crashes.\n";
+
 impl kubectl::Server for KubectlContext<'_, '_> {
     fn http(&mut self, method: &str, path: &str, headers: Headers<'_>, body: &[u8]) -> Response {
+        if self.cluster.is_api_server_without_etcd() {
+            return Response { body: WITHOUT_ETCD.into(), ..Response::default() };
+        }
         if !self.cluster.is_api_server_running() {
             return Response::default();
         }
@@ -228,6 +236,10 @@ impl kubectl::Server for KubectlContext<'_, '_> {
     fn node(&self) -> Option<Str> {
         let own = || self.cluster.is_terminal_on_node().then(|| self.cluster.control_plane_host());
         login_node(&self.files).or_else(own).cloned()
+    }
+
+    fn published_url(&self) -> Option<Str> {
+        Some(self.cluster.current_cluster().access.server)
     }
 
     fn compat(&self) -> compat::Compat {

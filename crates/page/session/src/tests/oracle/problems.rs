@@ -21,6 +21,7 @@ pub const TITLES: &[Rule] = &[
                 claim.cluster.etcd_members().iter().any(|it| it.id == id && it.running)
             }
             Some(kind) => claim.cluster.is_working(kind),
+            None if name == "etcd" => !claim.cluster.is_etcd_stopped(),
             None => claim.cluster.cloud().is_some_and(|cloud| cloud.is_reachable()),
         };
         ensure(!runs, "it runs")
@@ -40,6 +41,9 @@ pub const TITLES: &[Rule] = &[
         ensure(!claim.cluster.has_power(&claim.subject()?.name), "it has power")
     }),
     ("problem-kubelet-stopped", |claim| ensure(!kubelet(claim)?.running, "the kubelet runs")),
+    ("problem-containerd-stopped", |claim| {
+        ensure(claim.cluster.is_containerd_stopped(&claim.subject()?.name), "containerd runs")
+    }),
     ("problem-stuck", |claim| ensure(claim.subject()?.is_terminating(), "it isn't being deleted")),
     ("problem-pod-stuck", |claim| any_pod(claim, |pod| pod.is_terminating())),
     ("problem-stuck-in", |claim| {
@@ -232,6 +236,7 @@ fn pod_shows(api: &Api, pod: &ApiObject, title: &str) -> bool {
 
     match title.trim_start_matches("Init:") {
         _ if pod.status() == title => true,
+        "Evicted" => status.reason == "Evicted",
         "ImagePullBackOff" => pod.status().ends_with("ErrImagePull"),
         "CrashLoopBackOff" => containers().any(|container| container.restart_count > 0),
         "OOMKilled" => containers().any(|container| {

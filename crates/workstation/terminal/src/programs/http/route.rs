@@ -25,6 +25,20 @@ pub(super) struct Router {
 impl Router {
     /// Sends a call through a forwarded port, from outside the cluster, or failing that from a Pod.
     pub fn send(&mut self, cx: &mut Cx<'_>, url: &str, call: &Call) -> Trace {
+        // A platform publishes the API server at the address in its kubeconfig.
+        let parts = base::Url::parse(url);
+        if let Some(published) = cx.server.published_url()
+            && parts.address == base::Url::parse(&published).address
+            && !cx.server.is_on_node()
+        {
+            let server = base::Url::parse(runtime::node_files::SERVER).address;
+            let address: network::SocketAddr = server.parse().expect("an IP address and a port");
+            let scheme = parts.scheme.unwrap_or("http");
+            let url = format!("{scheme}://{server}{}", parts.request_target());
+            let call = Call { to: To::Ip(address.ip()), port: address.port(), ..call.clone() };
+            return self.send_from(cx, OUTSIDE, &url, call);
+        }
+
         let host = match &call.to {
             To::Name(name) => name.to_string(),
             To::Ip(ip) => ip.to_string(),

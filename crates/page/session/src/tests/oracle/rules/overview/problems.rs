@@ -85,6 +85,7 @@ pub fn component(claim: &Claim<'_>) -> Check {
     let runs = match ComponentKind::parse(claim.argument("component")) {
         Some(ComponentKind::KubeProxy) => !claim.cluster.lacks_proxy(&node.into()),
         Some(kind) => claim.cluster.is_working(kind),
+        None if claim.argument("component") == "etcd" => !claim.cluster.is_etcd_stopped(),
         None => claim.cluster.cloud().is_some_and(|cloud| cloud.is_reachable()),
     };
     ensure(!runs, "it runs")
@@ -125,6 +126,9 @@ pub fn machine_fault(claim: &Claim<'_>, node: &str) -> Option<&'static str> {
 pub fn node(claim: &Claim<'_>) -> Check {
     let node = claim.named("node", "name")?;
     let state = if reports_ready(node) { machine_fault(claim, &node.name) } else { Some("lost") };
+    if state == Some("kubelet-stopped") && claim.cluster.is_containerd_stopped(&node.name) {
+        return claim.equals("state", "containerd-stopped");
+    }
     claim.equals("state", state.unwrap_or("working"))
 }
 
