@@ -126,7 +126,7 @@ impl Transfer {
         let url = self.client.url();
         let call = self.call_for(&url)?;
         let only_connects = matches!(call.payload, Payload::Connect);
-        let mut trace = match cx.server.is_internet(&call) {
+        let mut trace = match cx.server.is_internet(&call) && !route::is_api_server(cx, &url) {
             true => internet::request(cx, &self.client, &call)?,
             false => self.router.send(cx, &url, &call),
         };

@@ -25,12 +25,8 @@ pub(super) struct Router {
 impl Router {
     /// Sends a call through a forwarded port, from outside the cluster, or failing that from a Pod.
     pub fn send(&mut self, cx: &mut Cx<'_>, url: &str, call: &Call) -> Trace {
-        // A platform publishes the API server at the address in its kubeconfig.
-        let parts = base::Url::parse(url);
-        if let Some(published) = cx.server.published_url()
-            && parts.address == base::Url::parse(&published).address
-            && !cx.server.is_on_node()
-        {
+        if is_api_server(cx, url) {
+            let parts = base::Url::parse(url);
             let server = base::Url::parse(runtime::node_files::SERVER).address;
             let address: network::SocketAddr = server.parse().expect("an IP address and a port");
             let scheme = parts.scheme.unwrap_or("http");
@@ -115,6 +111,13 @@ impl Router {
         }
         trace
     }
+}
+
+/// Returns whether a URL has the address at which the platform publishes the API server.
+pub(super) fn is_api_server(cx: &Cx<'_>, url: &str) -> bool {
+    let Some(published) = cx.server.published_url() else { return false };
+    let address = base::Url::parse(url).address;
+    address.eq_ignore_ascii_case(base::Url::parse(&published).address) && !cx.server.is_on_node()
 }
 
 fn is_node(cx: &mut Cx<'_>, host: &str) -> bool {
