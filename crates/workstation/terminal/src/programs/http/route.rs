@@ -25,6 +25,16 @@ pub(super) struct Router {
 impl Router {
     /// Sends a call through a forwarded port, from outside the cluster, or failing that from a Pod.
     pub fn send(&mut self, cx: &mut Cx<'_>, url: &str, call: &Call) -> Trace {
+        if is_api_server(cx, url) {
+            let parts = base::Url::parse(url);
+            let server = base::Url::parse(runtime::node_files::SERVER).address;
+            let address: network::SocketAddr = server.parse().expect("an IP address and a port");
+            let scheme = parts.scheme.unwrap_or("http");
+            let url = format!("{scheme}://{server}{}", parts.request_target());
+            let call = Call { to: To::Ip(address.ip()), port: address.port(), ..call.clone() };
+            return self.send_from(cx, OUTSIDE, &url, call);
+        }
+
         let host = match &call.to {
             To::Name(name) => name.to_string(),
             To::Ip(ip) => ip.to_string(),
@@ -104,6 +114,13 @@ impl Router {
         }
         trace
     }
+}
+
+/// Returns whether a URL has the address at which the platform publishes the API server.
+pub(super) fn is_api_server(cx: &Cx<'_>, url: &str) -> bool {
+    let Some(published) = cx.server.published_url() else { return false };
+    let address = base::Url::parse(url).address;
+    address.eq_ignore_ascii_case(base::Url::parse(&published).address) && !cx.server.is_on_node()
 }
 
 fn is_node(cx: &mut Cx<'_>, host: &str) -> bool {
