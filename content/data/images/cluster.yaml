@@ -116,6 +116,7 @@
     path: "{{--storage.tsdb.path|/prometheus}}"
     notWritable: level=ERROR msg="Error opening query log file" file={{dir}}/queries.active err="{{why}}"
     locked: 'level=ERROR msg="Fatal error" err="opening storage failed: lock DB directory: resource temporarily unavailable"'
+    entries: [chunks_head/, lock, queries.active, wal/]
   logs:
   - level=INFO msg="Server is ready to receive web requests."
   routes:
@@ -142,6 +143,7 @@
   dataDir:
     path: "{{$GF_PATHS_DATA|/var/lib/grafana}}"
     notWritable: GF_PATHS_DATA='{{dir}}' is not writable.
+    entries: [grafana.db, plugins/]
   routes:
   - {path: /api/health, body: '{"database":"ok","version":"{{version|12.3}}.0"}'}
   - path: /login

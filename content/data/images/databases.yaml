@@ -469,7 +469,7 @@
   memory: 130Mi
   listens: [5672, 15672]
   database: {protocol: redis}
-  dataDir: {path: /var/lib/rabbitmq}
+  dataDir: {path: /var/lib/rabbitmq, entries: [mnesia/]}
   startsIn: 8s
   startupCpu: 4s
   logs:

@@ -119,6 +119,9 @@ pub fn begin(
     if let Some(environment) = supervised.as_ref().and_then(|it| it.ecosystem.as_deref()) {
         event = event.with("ecosystem", environment);
     }
+    if let Some(instances) = supervised.as_ref().and_then(|it| it.instances.as_deref()) {
+        event = event.with("instances", instances);
+    }
     // nodemon starts ts-node by itself.
     let is_typescript = line.script().is_some_and(|script| script.ends_with(".ts"));
     if launchers::package(ask.words) == Some("typescript") {

@@ -3,7 +3,7 @@
 //!
 //! Known deviations:
 //! - A launcher and its program are one process, which gets the launcher's signals unchanged.
-//! - nodemon doesn't watch files or read `nodemon.json`. PM2 runs one instance.
+//! - nodemon doesn't watch files or read `nodemon.json`. PM2 runs one instance, with an assumption.
 //! - ts-node, ts-node-dev and tsx don't watch files either, and exit with their program.
 //! - A launcher runs without being installed, unless it's a development dependency that was left out.
 //!   That is an assumption.
@@ -24,7 +24,7 @@ pub const GLOBAL_DIRECTORY: &str = "/usr/local/lib";
 /// The options whose value is the next word.
 const NODEMON_VALUE_OPTIONS: &str =
     "-w --watch -e --ext -i --ignore -d --delay -s --signal --config -P --polling-interval";
-const PM2_VALUE_OPTIONS: &str = "-i --instances -n --name --env --only --max-memory-restart --delay \
+const PM2_VALUE_OPTIONS: &str = "-n --name --env --only --max-memory-restart --delay \
     --kill-timeout --restart-delay --max-restarts --log-date-format -l --log -o --output -e --error";
 const FOREVER_VALUE_OPTIONS: &str = "-m -l -o -e -p --minUptime --spinSleepTime --uid";
 const TYPESCRIPT_VALUE_OPTIONS: &str = "-P --project --tsconfig -O --compiler-options --watch \
@@ -49,6 +49,8 @@ pub struct Supervised {
     pub words: Vec<String>,
     /// If the script is an ecosystem file of PM2, the value of `--env` or an empty string.
     pub ecosystem: Option<String>,
+    /// The value of PM2's `--instances`.
+    pub instances: Option<String>,
 }
 
 /// Returns a command line without a leading `npx` and its options.
@@ -129,6 +131,7 @@ pub fn supervised(words: &[String]) -> Option<Result<Supervised, String>> {
     let mut node_options = Vec::new();
     let mut operands = Vec::new();
     let mut environment = String::new();
+    let mut instances = None;
     let mut rest = without_npx(words)[1..].iter().cloned();
     while let Some(word) = rest.next() {
         let option = word.split('=').next().unwrap_or_default();
@@ -143,6 +146,10 @@ pub fn supervised(words: &[String]) -> Option<Result<Supervised, String>> {
                     Some(node) => operands.extend_from_slice(&node[1..]),
                     None => return Some(Err(format!("the option {option} of {name}"))),
                 }
+            }
+            "-i" | "--instances" if supervisor == Supervisor::Pm2 => instances = rest.next(),
+            _ if let Some(count) = word.strip_prefix("--instances=") => {
+                instances = Some(count.into())
             }
             "--env" => environment = rest.next().unwrap_or_default(),
             _ if option == "--env" => environment = word["--env=".len()..].into(),
@@ -167,7 +174,8 @@ pub fn supervised(words: &[String]) -> Option<Result<Supervised, String>> {
     }
 
     let words = [vec!["node".into()], node_options, operands].concat();
-    Some(Ok(Supervised { supervisor, words, ecosystem: is_ecosystem.then_some(environment) }))
+    let ecosystem = is_ecosystem.then_some(environment);
+    Some(Ok(Supervised { supervisor, words, ecosystem, instances }))
 }
 
 /// Returns whether the program of a package can be found from a directory.

@@ -210,6 +210,7 @@ impl Container {
                 self.due = server.ends.map(|(after, _)| host.now + after);
                 self.process = Process::Server(server.clone());
                 self.has_skipped_program = server.is_stand_in;
+                self.populate_own_data_dir(server, host);
                 self.check_requirement(0, 0, host);
             }
             Program::Script(script, args) => {

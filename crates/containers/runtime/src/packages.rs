@@ -5,8 +5,8 @@
 //!
 //! Known deviations:
 //! - Nothing is downloaded, so any package installs, without a network and without `apt-get update`.
-//!   An assumption names the packages whose programs the simulator lacks.
-//! - Nothing is upgraded or removed.
+//!   Each installation is an assumption, which names the packages whose programs the simulator lacks.
+//! - Nothing is upgraded or removed. Removing a program that the simulator has is an assumption.
 
 use base::Duration;
 use base::words::is_among;
@@ -14,10 +14,16 @@ use shell::commands::INSTALLED;
 use shell::{Files, ProgramAction};
 use software::assumption::Assumption;
 use software::database::client::Client;
+use software::startup::make_dirs;
+
+use crate::resolve::tools::is_simulated_tool;
 
 /// The commands of the package managers.
 pub const MANAGERS: [&str; 3] = ["apk", "apt", "apt-get"];
 
+const LISTS_DIRECTORY: &str = "/var/lib/apt/lists";
+/// A file that `apt-get update` leaves, and that images delete with the lists of packages.
+const LISTS_MARKER: &str = "/var/lib/apt/lists/lock";
 /// The options whose value is the next word.
 const VALUE_OPTIONS: &str = "-o -t -X --option --repository --target-release --virtual";
 /// Common packages that have no program.
@@ -33,7 +39,7 @@ const PROGRAMS: [(&str, &str); 16] = [
     ("iproute*", "ip ss"),
     ("iptables", "iptables iptables-save"),
     ("nano vim*", "vi vim nano"),
-    ("ncat netcat* nmap*", "nc netcat"),
+    ("ncat netcat* nmap-ncat", "nc netcat"),
     ("net-tools", "netstat ifconfig route"),
     ("nodejs", "node"),
     ("postgresql-client*", "psql pg_isready"),
@@ -48,6 +54,8 @@ pub enum Request<'a> {
     Update,
     /// Install these packages, each as `NAME` or `NAME=VERSION`.
     Install(Vec<&'a str>),
+    /// Remove these packages.
+    Remove(Vec<&'a str>),
     /// Anything else.
     Other,
 }
@@ -68,9 +76,15 @@ impl<'a> Request<'a> {
         match operands.split_first() {
             Some((&"update", _)) => Request::Update,
             Some((&("add" | "install"), packages)) => Request::Install(packages.to_vec()),
+            Some((&("del" | "purge" | "remove"), packages)) => Request::Remove(packages.to_vec()),
             _ => Request::Other,
         }
     }
+}
+
+/// Returns a package's name without the version that may follow it.
+pub fn without_version(package: &str) -> &str {
+    package.split(['=', '~', '<', '>']).next().unwrap_or(package)
 }
 
 /// Returns the programs of a package, as far as they are known.
@@ -83,16 +97,11 @@ pub fn programs(package: &str) -> Vec<&str> {
     }
 }
 
-/// Returns whether a container can run what a package provides.
-fn is_simulated(package: &str) -> bool {
-    let programs = programs(package);
-    programs.is_empty()
-        || programs.iter().any(|name| {
-            shell::commands::knows(name)
-                || software::net::knows(name)
-                || nodejs::knows(name)
-                || Client::find(name).is_some()
-        })
+/// Returns whether a container can run one of a package's programs.
+fn has_simulated_program(package: &str) -> bool {
+    programs(package)
+        .iter()
+        .any(|name| is_simulated_tool(name) || nodejs::knows(name) || Client::find(name).is_some())
 }
 
 /// Runs a package manager in a container.
@@ -104,15 +113,39 @@ pub(crate) fn run(
     assumed: &mut Vec<Assumption>,
 ) -> ProgramAction {
     let is_apk = manager == "apk";
-    let packages = match Request::parse(words) {
-        Request::Install(packages) => packages,
-        _ if is_apk => return prints("OK: 8 MiB in 16 packages\n"),
-        Request::Update => return prints("Reading package lists...\n"),
-        Request::Other => return prints(""),
-    };
+    match Request::parse(words) {
+        Request::Install(packages) => return install(is_apk, &packages, container, files, assumed),
+        Request::Update if !is_apk => return update_lists(files),
+        Request::Remove(mut packages) => {
+            packages.retain(|package| has_simulated_program(package));
+            if !packages.is_empty() {
+                let list = packages.join(", ");
+                assumed.push(Assumption::from(format!(
+                    "The simulator doesn't remove {list} from container {container}. On a real cluster, a later \
+                     use fails."
+                )));
+            }
+        }
+        Request::Update | Request::Other => {}
+    }
+    prints(if is_apk { "OK: 8 MiB in 16 packages\n" } else { "" })
+}
 
-    let names = packages.iter().filter_map(|package| package.split('=').next());
-    let names: Vec<&str> = names.collect();
+fn update_lists(files: &mut Files<'_>) -> ProgramAction {
+    // Without the permission for this, the installation fails too, and says why.
+    let _ = make_dirs(files, LISTS_DIRECTORY).and_then(|()| files.write(LISTS_MARKER, "", false));
+    files.set_failure(None);
+    prints("Reading package lists...\n")
+}
+
+fn install(
+    is_apk: bool,
+    packages: &[&str],
+    container: &str,
+    files: &mut Files<'_>,
+    assumed: &mut Vec<Assumption>,
+) -> ProgramAction {
+    let names: Vec<&str> = packages.iter().map(|package| without_version(package)).collect();
     for name in &names {
         if let Err(why) = write_placeholders(name, files) {
             return locked(is_apk, why);
@@ -120,18 +153,24 @@ pub(crate) fn run(
     }
 
     let (simulated, lacking): (Vec<&str>, Vec<&str>) =
-        names.iter().partition(|name| is_simulated(name));
+        names.iter().partition(|name| programs(name).is_empty() || has_simulated_program(name));
+    let mut statement = format!(
+        "The simulator downloads no packages for container {container}, and assumes that the package repository \
+         is reachable and has them."
+    );
     let mut err = String::new();
     if !lacking.is_empty() {
         let list = lacking.join(", ");
+        statement += &format!(" The programs of {list} aren't run.");
         err = format!(
             "orrery: the simulator doesn't have the programs of {list}, and assumes that the installation works.\n"
         );
-        assumed.push(Assumption::from(format!(
-            "The simulator doesn't have the programs of {list} in container {container}, and assumes that the \
-             installation works."
-        )));
     }
+    if !is_apk && files.node(LISTS_MARKER).is_none() {
+        statement += " In most images, the installation fails unless apt-get update runs first.";
+    }
+    assumed.push(statement.into());
+
     ProgramAction::Ends { after: Duration::ZERO, out: progress(is_apk, &simulated), err, status: 0 }
 }
 

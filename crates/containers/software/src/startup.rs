@@ -1,7 +1,8 @@
 //! What a server needs before it listens: its data directory and its dependencies.
 //!
 //! Known deviations:
-//! - A lock on a data directory excludes only servers on the same node.
+//! - A lock on a data directory excludes only servers on the same node. On a shared volume, the
+//!   kubelet records that as an assumption.
 //! - Inside its own Pod, a server that is bound to loopback also answers on the Pod's IP address.
 //!   A client in the same container records that as an assumption.
 
@@ -127,7 +128,7 @@ impl DataDir {
     }
 
     /// Like [`DataDir::populate`], for the image's own directory, which its server can always write to.
-    fn populate_in_image(&self, files: &mut Files<'_>) -> Result<(), Why> {
+    pub fn populate_in_image(&self, files: &mut Files<'_>) -> Result<(), Why> {
         let user = std::mem::replace(&mut files.user, User::ROOT);
         let read_only = std::mem::replace(&mut files.read_only, false);
         let result = self.populate(files);
@@ -138,7 +139,7 @@ impl DataDir {
 }
 
 /// Creates a directory and its parents, like `mkdir -p`.
-pub(crate) fn make_dirs(files: &mut Files<'_>, path: &str) -> Result<(), Why> {
+pub fn make_dirs(files: &mut Files<'_>, path: &str) -> Result<(), Why> {
     for end in path.match_indices('/').skip(1).map(|(at, _)| at).chain([path.len()]) {
         if !files.is_dir(&path[..end]) {
             files.make(&path[..end], Kind::Dir, 0o755)?;

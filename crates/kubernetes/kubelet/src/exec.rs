@@ -7,9 +7,8 @@ use shell::files::{Files, Node};
 
 use crate::kubelet::Kubelet;
 use runtime::container::Settings;
-use runtime::resolve::tools::may_be_installed;
+use runtime::resolve::tools::{is_simulated_tool, may_be_installed};
 use runtime::rootfs;
-use software::net;
 
 /// The reason the kubelet runs a command.
 #[derive(Clone, Debug, PartialEq)]
@@ -148,8 +147,7 @@ fn missing(executable: &str, settings: &Settings, files: &Files<'_>) -> Option<L
     let is_one_word = !executable.contains(char::is_whitespace);
     let is_installed =
         files.node(&format!("/usr/bin/{name}")).is_some() || may_be_installed(name, files);
-    let is_known_tool = shell::commands::knows(name) || net::knows(name);
-    let image_has_tool = is_known_tool
+    let image_has_tool = is_simulated_tool(name)
         && image_context.image.shell
         && !rootfs::at(settings.system).lacks(image_context, name);
     let is_own_program = image_context.shadows_tool(executable, &settings.folder);

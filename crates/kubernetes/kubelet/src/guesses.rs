@@ -37,6 +37,33 @@ impl Kubelet {
         mount_paths(&worker.pod, worker.spec(index), has_unknown_writer)
     }
 
+    /// Returns an assumption if a server locks a data directory that other nodes can mount too.
+    pub(crate) fn assumption_of_lock(
+        &self,
+        pod: &Pod,
+        settings: &Settings,
+        server: &Server,
+    ) -> Option<String> {
+        let data = server.data.as_ref().filter(|data| !data.locked.is_empty())?;
+        let mounts = settings.mounts.iter().filter(|mount| data.path.starts_with(&*mount.path));
+        let volume = pod.spec.volumes.get(mounts.max_by_key(|mount| mount.path.len())?.volume)?;
+
+        let is_shared = match volumes::persistent_volume(pod, volume, &self.agent.refs) {
+            Some(bound) => {
+                bound.spec.host_path.is_none()
+                    && bound.spec.access_modes.iter().any(|mode| mode == "ReadWriteMany")
+            }
+            None => volume.nfs.is_some(),
+        };
+        is_shared.then(|| {
+            format!(
+                "The simulator assumes that no server on another node uses the data directory of container {}. \
+                 On a real cluster, a second server fails to lock it, or corrupts the data.",
+                settings.image_context.container
+            )
+        })
+    }
+
     /// Returns whether a container does more on a real cluster than in the simulator.
     fn has_unknown_effects(&self, uid: &Str, index: usize) -> bool {
         let worker = &self.agent.workers[uid];

@@ -289,7 +289,13 @@ impl Kubelet {
         assumed.into_iter().for_each(|assumption| self.assume_of_container(uid, assumption));
         let of_memory = crate::guesses::assumption_of_memory(&settings);
         let of_user = crate::guesses::assumption_of_user(&settings, &pod, spec);
-        of_memory.into_iter().chain(of_user).for_each(|message| self.assume(uid, message));
+        let of_lock = match &resolved {
+            Ok(Program::Server(server)) => self.assumption_of_lock(&pod, &settings, server),
+            _ => None,
+        };
+        for message in [of_memory, of_user, of_lock].into_iter().flatten() {
+            self.assume(uid, message);
+        }
 
         let described_memory =
             settings.image_context.description.as_ref().and_then(|description| description.memory);

@@ -235,7 +235,7 @@ fn host_directory<'a>(pod: &'a Pod, spec: &'a Spec, refs: &'a References) -> Opt
 }
 
 /// Returns the PersistentVolume behind a volume's PVC.
-fn persistent_volume<'a>(
+pub(crate) fn persistent_volume<'a>(
     pod: &Pod,
     spec: &Spec,
     refs: &'a References,

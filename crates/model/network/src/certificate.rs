@@ -21,6 +21,8 @@ pub struct Certificate {
     pub chain: Vec<Certificate>,
     /// Whether the issuer is a publicly trusted CA.
     pub trusted: bool,
+    /// Whether it stands for that of a server in a Pod, whose real issuer and names are unknown.
+    pub is_invented: bool,
 }
 
 /// The reason a client rejects a certificate.
@@ -121,6 +123,7 @@ mod tests {
             not_after: at(90),
             chain: Vec::new(),
             trusted: false,
+            is_invented: false,
         };
         let fault = certificate.fault(host, at(after), trusts);
         let text = fault.map(|fault| fault.to_string()).unwrap_or_default();

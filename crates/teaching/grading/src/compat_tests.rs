@@ -50,6 +50,8 @@ const BEFORE_CHANGES: &[&str] = &[
     include_str!("../../../../tests/compat/d3f79be5/volume-fields-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/ingress-webhook-submission.txt"),
     include_str!("../../../../tests/compat/d3f79be5/validation-submission.txt"),
+    include_str!("../../../../tests/compat/d3f79be5/image-names-submissions.txt"),
+    include_str!("../../../../tests/compat/d3f79be5/terminal-packages-submission.txt"),
 ];
 
 fn grade(code: &str) -> Graded {

@@ -386,7 +386,7 @@ fn register_files(image: &mut Image, parent: &Image) -> u64 {
         }
 
         let name = base::path::base_name(path);
-        if shell::commands::knows(name) || software::net::knows(name) {
+        if runtime::resolve::tools::is_simulated_tool(name) {
             image.tools.insert(0, (name.into(), true));
         } else {
             image.commands.push(name.into());

@@ -8,7 +8,7 @@ import { call, startup } from "./host.js";
 import * as core from "./index.js";
 import { beginEvent, channels, servers, settle } from "./loop.js";
 import { loadImport, Module, requireFromProgram, resolveImport, runMain } from "./modules.js";
-import { applyEcosystemFile } from "./pm2.js";
+import { applyEcosystemFile, noteInstances } from "./pm2.js";
 import { seedRandom } from "./random.js";
 import { nearestRelease } from "./resolve.js";
 import { installStackTraces } from "./stack.js";
@@ -45,6 +45,7 @@ function handle(event) {
       seedRandom(event.seed);
       builtin("process")._start();
       adaptToVersion(event.version);
+      noteInstances(event.instances);
       if (event.ecosystem !== undefined) applyEcosystemFile(event.ecosystem);
       resetPackages(process.env);
       noteTimeZone(process.env.TZ);

@@ -58,6 +58,17 @@ export function importedNames(specifier, importer) {
   return [...names].filter((name) => name !== "default" && name !== "then");
 }
 
+/**
+ * Returns the names in the braces of a module's `import` declarations for a specifier.
+ * @param {string} specifier
+ * @param {string} importer
+ */
+export function namedImports(specifier, importer) {
+  const clauses = sourceOf(importer).matchAll(new RegExp(`\\{([^{}]*)\\}\\s*from\\s*${quotedPattern(specifier)}`, "g"));
+  const bindings = [...clauses].flatMap(([, list]) => list.split(","));
+  return bindings.map((binding) => binding.trim().split(/\s/)[0]).filter((name) => name && name !== "default");
+}
+
 /** @param {string} filename */
 function sourceOf(filename) {
   return sources.get(filename)?.text ?? "";

@@ -4,19 +4,24 @@
 // Known deviations:
 // - A CommonJS module that an ES module imports runs during linking, before any ES module of that graph.
 // - `import` can name every property of a CommonJS module, not only those that Node.js finds in its source.
+//   For a program's own files, a notice says so.
 
 import { builtins } from "generated:tables";
 import { builtin, defineLazy, isBuiltin, loadBundle, unloadPackages } from "./bundles.js";
 import { codedError, invalidType } from "./errors.js";
 import { awaitMain } from "./exit.js";
-import { evaluate, startup } from "./host.js";
+import { call, evaluate, startup } from "./host.js";
 import { limit } from "./limits.js";
-import { importedNames, loadMissing, MISSING } from "./missing.js";
+import { importedNames, loadMissing, MISSING, namedImports } from "./missing.js";
 import { isPath, packageScope, readJson, readSource, resolve, searchPaths } from "./resolve.js";
 import { sources, WORKER_SUFFIX } from "./stack.js";
 
 const COMMONJS_PREFIX = "(function (exports, require, module, __filename, __dirname) {";
 const MODULE_SYNTAX = /(^|[;}])\s*(import\s*[\w{*"']|export\s*[\w{*])|\bimport\.meta\b|\bawait\b/m;
+/** The forms in which Node.js detects the exports of a CommonJS module. It stops at a literal's first computed value. */
+const EXPORTED_PROPERTY = /\bexports(?:\.|\[["']|,\s*["'])([\w$]+)/g;
+const EXPORTED_LITERAL = /\bmodule\.exports\s*=\s*\{([\w$\s,:]*)/;
+const REEXPORT = /(\bmodule\.exports\s*=\s*|\.\.\.|__export\w*\()require\(/;
 /** The parent of the modules that `--require` names. */
 const PRELOAD = "[preload]";
 /** The modules that `--require` and `--import` name to turn on TypeScript. */
@@ -31,6 +36,8 @@ const cache = Object.create(null);
 let mainModule;
 /** Ends the names of ES modules, which the engine evaluates only once for each name. */
 let importSuffix = "";
+/** @type {Map<string, [specifier: string, importer: string]>} The latest import of each of the program's files. */
+const latestImports = new Map();
 
 /** @param {string} filename A path, or a name such as `[eval]`. */
 function directoryOf(filename) {
@@ -239,6 +246,7 @@ Object.defineProperty(globalThis, Symbol.for("orrery.modules"), { value: bridge 
 export function resolveImport(importer, specifier) {
   const directory = directoryOf(importer);
   const id = resolve(specifier, directory, "import");
+  if (id?.startsWith("/")) latestImports.set(id, [specifier, importer.replace(WORKER_SUFFIX, "")]);
   if (id) return (id.startsWith(MISSING) ? `${id}?${importer.replace(WORKER_SUFFIX, "")}` : id) + importSuffix;
 
   const subject = isPath(specifier)
@@ -266,12 +274,31 @@ export function loadImport(moduleName) {
     const factory = compile(id);
     if (!factory) return esModuleSource(id, readCode(id, true));
     instantiate(new Module(id, null), factory);
+    noteUndetectedExport(id);
   }
 
   const bindings = exportedNames(id)
     .map((name) => JSON.stringify(name))
     .map((name, index) => `const _${index} = all[${name}]; export { _${index} as ${name} };`);
   return `const all = ${BRIDGE}.load(${JSON.stringify(id)}, null); export default all; ${bindings.join("")}`;
+}
+
+/**
+ * Tells the user about an imported name that Node.js wouldn't find, because it only scans the source for exports.
+ * @param {string} filename A CommonJS or JSON file.
+ */
+function noteUndetectedExport(filename) {
+  const origin = latestImports.get(filename);
+  const text = sources.get(filename)?.text;
+  if (!origin || !text || REEXPORT.test(text)) return;
+
+  const literal = EXPORTED_LITERAL.exec(text)?.[1] ?? "";
+  const detected = [...(literal.match(/[\w$]+/g) ?? []), ...[...text.matchAll(EXPORTED_PROPERTY)].map((match) => match[1])];
+  const name = namedImports(...origin).find((imported) => !detected.includes(imported));
+  if (!name || !(name in Object(cache[filename]?.exports))) return;
+
+  const fix = "Node.js may report that the named export isn't found. Use the default export";
+  call({ op: "notice", text: `the simulator lets an ES module import ${name} from a CommonJS file. ${fix}` });
 }
 
 /** @param {string} id A module other than an ES module. */

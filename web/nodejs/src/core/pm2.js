@@ -2,9 +2,10 @@
 // Reads the ecosystem file that `pm2-runtime` is started with.
 //
 // Known deviations: only `script`, `args`, `cwd` and the environment count, so one process runs whatever `instances` says.
+// A notice says so.
 
 import { builtin, loadBundle } from "./bundles.js";
-import { startup } from "./host.js";
+import { call, startup } from "./host.js";
 import { limit } from "./limits.js";
 import { requireFromProgram } from "./modules.js";
 import { nearestRelease, readSource } from "./resolve.js";
@@ -24,10 +25,17 @@ export function applyEcosystemFile(environment) {
   const [app] = apps;
   if (app.interpreter || !/\/|\.[cm]?js$/.test(app.script)) throw limit(`starting ${app.script} with PM2`);
 
+  noteInstances(app.instances);
   if (app.cwd) process.chdir(app.cwd);
   Object.assign(process.env, app.env, app[`env_${environment}`]);
   startup.main = builtin("path").resolve(app.script);
 
   const args = typeof app.args === "string" ? app.args.split(" ").filter(Boolean) : (app.args ?? []);
   process.argv = [process.execPath, startup.main, ...args];
+}
+
+/** @param {string | number | undefined} count How many instances PM2 is asked to start. */
+export function noteInstances(count) {
+  if (count === undefined || String(count) === "1") return;
+  call({ op: "notice", text: "the simulator's PM2 runs one instance. Several would need more memory, and share no variables" });
 }

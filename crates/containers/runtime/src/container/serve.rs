@@ -19,6 +19,25 @@ const UNKNOWN_PATH: &str = "the simulator doesn't know every path of the server,
     request for another one with 200. The real server may respond differently, such as with 404.";
 
 impl Container {
+    /// Creates the files of the main server's data directory, unless that is on a volume.
+    ///
+    /// The server opened the directory before the container had a writable layer to keep them in.
+    pub(super) fn populate_own_data_dir(&mut self, server: &Server, host: &mut Host<'_>) {
+        let Some(data) = &server.data else { return };
+
+        let rootfs = RootFs::new(&self.set, host.hostname, host.now, "");
+        let mut files = Files {
+            mounts: &self.set.mounts,
+            volumes: host.volumes,
+            below: &rootfs,
+            ..Files::of(&mut self.files, host.now)
+        };
+        if files.mounted(&data.path).is_none() {
+            // An error would have stopped the server when it opened the directory.
+            let _ = data.populate_in_image(&mut files);
+        }
+    }
+
     /// Handles the requests, passing each reply to `take`. Returns `false` if the container isn't
     /// listening on the port.
     pub fn answer(

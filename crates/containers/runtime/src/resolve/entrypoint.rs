@@ -19,7 +19,9 @@ impl ImageContext {
 
         // A wrapper such as `tini` can also start one of the shell's tools.
         let wrapped = &words[wrappers(words)..];
-        if wrapped.len() < words.len() && shell::commands::knows(base_name(&wrapped[0])) {
+        let is_shell_tool =
+            |name| shell::commands::knows(name) || crate::packages::MANAGERS.contains(&name);
+        if wrapped.len() < words.len() && is_shell_tool(base_name(&wrapped[0])) {
             return Some(wrapped.to_vec());
         }
 

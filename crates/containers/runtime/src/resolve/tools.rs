@@ -61,17 +61,19 @@ pub fn is_unsimulated(name: &str) -> bool {
     UNSIMULATED.contains(&name) && !shell::commands::knows(name)
 }
 
+/// Returns whether a name is that of a shell tool, a network tool or a package manager that the simulator has.
+pub fn is_simulated_tool(name: &str) -> bool {
+    shell::commands::knows(name) || software::net::knows(name) || MANAGERS.contains(&name)
+}
+
 /// Returns whether a package manager has installed something that may provide a program.
 ///
 /// The programs of a package are known only if the shell implements them.
 pub fn may_be_installed(name: &str, files: &Files<'_>) -> bool {
-    let is_simulated = |name: &str| {
-        shell::commands::knows(name) || software::net::knows(name) || MANAGERS.contains(&name)
-    };
     let mut programs = shell::files::below(files.own, "usr/bin/");
-    !is_simulated(name)
+    !is_simulated_tool(name)
         && programs.any(|(program, node)| {
             let is_placeholder = node.text().is_some_and(|text| text == shell::commands::INSTALLED);
-            is_placeholder && !is_simulated(program)
+            is_placeholder && !is_simulated_tool(program)
         })
 }

@@ -5,6 +5,7 @@
 //!
 //! Known deviations:
 //! - A configuration file that is missing, empty or not YAML is assumed to allow every address.
+//!   It's reported as an unread input.
 
 use api::json::Json;
 use images::tags::version;
@@ -72,8 +73,12 @@ fn read_config(line: &Line<'_>) -> Option<Json> {
     };
 
     let text = line.required_file(path)?;
-    let document = manifest::parse(&text).ok()?.into_iter().next()?;
-    Some(document.value).filter(Json::is_object)
+    let document = manifest::parse(&text).ok().and_then(|documents| documents.into_iter().next());
+    let config = document.map(|document| document.value).filter(Json::is_object);
+    if config.is_none() {
+        line.process_env.inputs.skip(format!("the file {path}, which has no YAML settings"));
+    }
+    config
 }
 
 /// Returns a setting of the `net` section, which can also be written as one dotted key.

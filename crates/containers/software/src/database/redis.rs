@@ -1,7 +1,7 @@
 //! Simulates Redis: strings, lists, sets and hashes, with expiration.
 //!
 //! Known deviations:
-//! - There are no scripts, streams or subscriptions. Blocking commands return immediately.
+//! - There are no scripts, streams or subscriptions. Blocking commands return immediately, with an assumption.
 //! - A replica keeps no data, and forwards commands to its primary, which doesn't know its replicas.
 //! - A transaction must arrive in one message, and keys expire at whole seconds.
 
@@ -41,6 +41,7 @@ const WRONG: &str = "WRONGTYPE Operation against a key holding the wrong kind of
 
 const FORWARDS: &str = "the simulated replica keeps no copy of the data, and forwards commands to \
     its primary. A real one refuses writes by default, and answers reads even while the primary is down.";
+const NO_BLOCKING: &str = "the simulated server answers BLPOP and BRPOP at once. A real one waits while the list is empty.";
 const NO_REPLICAS: &str =
     "the simulated server doesn't know its replicas, so INFO always reports connected_slaves:0.";
 
@@ -190,6 +191,9 @@ fn execute(
     let mut instance =
         Instance { store, keys, now, identity, is_replica: leader.is_some(), is_changed: false };
     let reply = instance.run(&name, words.get(1..).unwrap_or_default());
+    if matches!((name.as_str(), &reply), ("blpop" | "brpop", Reply::Text(None))) {
+        at.assume(NO_BLOCKING);
+    }
     if !instance.is_changed && instance.keys.len() == count_before {
         return Ok(reply);
     }

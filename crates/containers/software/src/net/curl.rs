@@ -2,8 +2,9 @@
 //!
 //! Known deviations:
 //! - There is no progress meter, and transfers never run in parallel.
-//! - Client certificates aren't sent. With `--cacert`, every issuer is trusted, which a container
-//!   records as an assumption.
+//! - Client certificates aren't sent.
+//! - `--capath` trusts every issuer, and `--cacert` that of an invented certificate. A container
+//!   records that as an assumption.
 //! - In a container, `--connect-timeout` also limits the wait for the response.
 
 mod body;
@@ -67,8 +68,6 @@ pub struct Curl {
     trust: Trust,
     /// The contents of the file that `--cacert` names.
     authorities: Option<Str>,
-    /// Whether it was given a CA other than the cluster's.
-    pub(super) has_own_authority: bool,
     /// The `--resolve` entries, each as `name:port:address`.
     resolve: Vec<String>,
     /// The `--connect-to` entries, each as `host:port:host:port`.
@@ -248,6 +247,11 @@ fn parse_rate(rate: &str) -> Option<Duration> {
 }
 
 impl Curl {
+    /// Returns whether it trusts a certificate's issuer without a check, although the real curl has one.
+    pub(super) fn assumes_issuer(&self, certificate: &network::Certificate) -> bool {
+        self.trust == Trust::Given && (self.authorities.is_none() || certificate.is_invented)
+    }
+
     fn set(&mut self, flag: &str, value: &str) {
         match flag {
             "" | "url" => self.targets.push(value.into()),
@@ -259,10 +263,7 @@ impl Curl {
             "m" => self.limits.total = TimeLimits::parse(value),
             "connect-timeout" => self.limits.connect = TimeLimits::parse(value),
             "k" => self.trust = Trust::AnyCertificate,
-            "cacert" | "capath" if self.trust == Trust::Public => {
-                self.trust = Trust::Given;
-                self.has_own_authority = !value.ends_with("/serviceaccount/ca.crt");
-            }
+            "cacert" | "capath" if self.trust == Trust::Public => self.trust = Trust::Given,
             "connect-to" => self.connect_to.push(value.into()),
             "max-redirs" => self.redirects_max = value.parse().unwrap_or(u8::MAX),
             "output-dir" => self.directory = format!("{}/", value.trim_end_matches('/')),

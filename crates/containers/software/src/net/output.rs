@@ -27,13 +27,28 @@ impl Tool {
             Tool::Lookup(lookup) if matches!(image, "busybox" | "alpine") => {
                 assumption_of_short_name(lookup, trace, container)
             }
-            Tool::Tls(client) if client.trusts => assumption_of_issuer(trace, container),
-            Tool::Http(HttpClient::Curl(curl), _) if curl.has_own_authority => {
-                assumption_of_issuer(trace, container)
-            }
+            Tool::Tls(_) | Tool::Http(..) => self.assumption_of_issuer(trace, image, container),
             Tool::Asks(ask) => assumption_of_local_login(ask, trace, container),
             _ => None,
         }
+    }
+
+    /// Returns the assumption that the client trusts a certificate's issuer, if nothing has checked that.
+    fn assumption_of_issuer(&self, trace: &Trace, image: &str, container: &str) -> Option<String> {
+        let (certificate, error) = trace.certificate()?;
+        let is_unchecked = match self {
+            Tool::Tls(client) => client.trusts,
+            Tool::Http(HttpClient::Curl(curl), _) => curl.assumes_issuer(certificate),
+            Tool::Http(HttpClient::Wget(wget), _) => wget.assumes_issuer(certificate, image),
+            _ => false,
+        };
+
+        (is_unchecked && error.is_none() && !certificate.trusted).then(|| {
+            format!(
+                "The simulator assumes that a client in container {container} trusts the issuer of a server's \
+                 certificate. A real client fails unless it has that CA."
+            )
+        })
     }
 
     /// Returns the URL if the tool took an invented page from the internet for a real file.
@@ -101,17 +116,6 @@ fn assumption_of_short_name(lookup: &Lookup, trace: &Trace, container: &str) -> 
         format!(
             "The simulator lets nslookup in container {container} resolve a short name. On a real cluster, the nslookup \
              of BusyBox 1.29 and later exits with 1 for it. Use the full name, or busybox:1.28."
-        )
-    })
-}
-
-/// Returns the assumption that a CA file vouches for a certificate, if the client relied on that.
-fn assumption_of_issuer(trace: &Trace, container: &str) -> Option<String> {
-    let (certificate, error) = trace.certificate()?;
-    (error.is_none() && !certificate.trusted).then(|| {
-        format!(
-            "The simulator doesn't read the CA file of a client in container {container}, and assumes that it \
-             has the issuer of the server's certificate."
         )
     })
 }

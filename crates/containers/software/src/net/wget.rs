@@ -2,6 +2,7 @@
 //!
 //! Known deviations:
 //! - Like GNU Wget, it can check certificates, and continues with the next URL after a failure.
+//! - In a container, it checks none without `--ca-certificate`. Outside BusyBox, that is an assumption.
 
 use super::http_client::{HttpUrl, TimeLimits, request};
 use super::output::{called, reason};
@@ -27,6 +28,8 @@ pub struct Wget {
     headers: Vec<(Str, Str)>,
     body: Option<String>,
     trust: Trust,
+    /// Whether `--no-check-certificate` was given.
+    is_insecure: bool,
     /// The contents of the file that `--ca-certificate` names.
     authorities: Option<Str>,
     pub(super) limits: TimeLimits,
@@ -66,7 +69,10 @@ pub(super) fn start(
             "U" => agent = value.into(),
             "header" => wget.headers.extend(header(&value)),
             "post-data" => wget.body = Some(value),
-            "no-check-certificate" => wget.trust = Trust::AnyCertificate,
+            "no-check-certificate" => {
+                wget.trust = Trust::AnyCertificate;
+                wget.is_insecure = true;
+            }
             "ca-certificate" => {
                 wget.trust = Trust::Given;
                 wget.authorities = Some(files.read(&value).unwrap_or_default().into());
@@ -85,6 +91,15 @@ pub(super) fn start(
 }
 
 impl Wget {
+    /// Returns whether it trusts a certificate's issuer without a check, although the real wget has one.
+    pub(super) fn assumes_issuer(&self, certificate: &network::Certificate, image: &str) -> bool {
+        match self.trust {
+            Trust::AnyCertificate => !self.is_insecure && image != "busybox",
+            Trust::Given => certificate.is_invented,
+            Trust::Public => false,
+        }
+    }
+
     fn add_default_header(&mut self, name: &str, value: Str) {
         if !self.headers.iter().any(|(existing, _)| existing.eq_ignore_ascii_case(name)) {
             self.headers.push((name.into(), value));

@@ -19,6 +19,7 @@ pub fn fake(now: Instant) -> Certificate {
         not_after: now + VALIDITY,
         chain: Vec::new(),
         trusted: false,
+        is_invented: false,
     }
 }
 
@@ -61,5 +62,6 @@ fn seen(leaf: &Read) -> Certificate {
         not_after: leaf.not_after,
         chain: Vec::new(),
         trusted: false,
+        is_invented: false,
     }
 }

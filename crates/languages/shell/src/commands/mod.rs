@@ -499,7 +499,7 @@ fn host(
     })
 }
 
-/// The placeholder contents of a program that a package manager installed (see `installed.sh`).
+/// The placeholder contents of a program that a package manager installed.
 pub const INSTALLED: &str = "#installed\n";
 
 /// Runs a script file by its path.

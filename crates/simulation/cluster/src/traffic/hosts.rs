@@ -663,6 +663,7 @@ fn api_server_certificate(service: core::net::Ipv4Addr) -> Certificate {
         not_after: Instant::START + CERTIFICATE_VALIDITY,
         chain: Vec::new(),
         trusted: false,
+        is_invented: false,
     }
 }
 
@@ -674,6 +675,7 @@ fn self_signed_certificate(name: Str, now: Instant) -> Certificate {
         subject,
         chain: Vec::new(),
         trusted: false,
+        is_invented: true,
         ..public_certificate(name, now)
     }
 }
@@ -690,6 +692,7 @@ fn public_certificate(name: Str, now: Instant) -> Certificate {
         not_after: not_before + month * 36,
         chain: Vec::new(),
         trusted: true,
+        is_invented: false,
     };
     Certificate {
         subject: format!("CN = {name}").into(),
@@ -699,5 +702,6 @@ fn public_certificate(name: Str, now: Instant) -> Certificate {
         not_after: not_before + month * 3,
         chain: vec![authority],
         trusted: true,
+        is_invented: false,
     }
 }

@@ -20,7 +20,7 @@ const INDEPENDENT: &str = "[ awk base64 basename bash busybox cat chgrp chmod ch
 /// The clients of the cluster and of other servers, the editors and the package manager. They say
 /// nothing about the machine that they run on.
 const CLIENTS: &str = "amqp-consume amqp-declare-queue amqp-publish apt apt-get code emacs etcdctl \
-    etcdutl git helm installed k kubectl kubectx kubens nano notepad nvim pico problems scp ssh stern vi \
+    etcdutl git helm k kubectl kubectx kubens nano notepad nvim pico problems scp ssh stern vi \
     view vim";
 
 /// The programs of the user's machine, which a node doesn't have.

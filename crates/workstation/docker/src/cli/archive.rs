@@ -52,7 +52,7 @@ pub fn save(command: &mut Command<'_, '_>, args: &Args) -> Result<()> {
         let tag = command.store.find_tag(name).map(|tag| store::reference(&tag)).transpose()?;
         let mut names: Vec<Reference> = tag.into_iter().collect();
         if command.call.ask.words[0] == "podman" {
-            names.extend(podman_name(&command.store, names.first()));
+            names.extend(podman_name(command.store, names.first()));
         }
         images.push((command.store.find(name)?, names));
     }

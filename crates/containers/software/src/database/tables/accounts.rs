@@ -16,14 +16,14 @@ const STILL_LOGS_IN: &str =
     "orrery: the simulated database still accepts the logins of a user who was dropped or renamed.";
 
 /// A PostgreSQL role or a MySQL account. MySQL can have the same name once for each host.
-struct Account {
-    name: String,
+pub(super) struct Account {
+    pub name: String,
     host: String,
 }
 
 impl Account {
     /// Reads `NAME`, or MySQL's `NAME@HOST`, from the start of the tokens.
-    fn read(tokens: &[Token], is_mysql: bool) -> Option<Account> {
+    pub fn read(tokens: &[Token], is_mysql: bool) -> Option<Account> {
         // Without quotes, the `@` is part of a word.
         let mut text = tokens.first()?.text().to_owned();
         for token in &tokens[1..] {

@@ -3,6 +3,7 @@
 //! Known deviations:
 //! - They run when the first client connects, and one that fails doesn't end the container. The log says so.
 //! - Only SQL files run. After any other script, a missing table or user is the simulator's limit.
+//!   An assumption says that the script succeeds.
 
 use shell::Files;
 
@@ -16,6 +17,8 @@ const SKIPPED: &str = ".init-skipped";
 
 const FAILED: &str = "orrery: a real database exits after this error. The simulated one keeps \
     running, without the rest of its initialization scripts.";
+const ASSUMED: &str = "the simulated database has skipped a part of its initialization scripts, and \
+    assumes that it succeeds. A real database exits if a script fails.";
 
 impl Store {
     /// Notes that the data directory on a volume is new, if the container has scripts for that.
@@ -90,6 +93,7 @@ impl Session<'_, '_> {
     /// Logs that a part of the database's setup didn't run, and remembers it.
     fn skip_setup(&mut self, notice: String) {
         self.log(notice);
+        self.cx.assume(ASSUMED);
         let marker = self.data_file(SKIPPED);
         let _ = self.cx.files.write(&marker, "", false);
     }

@@ -13,6 +13,7 @@ use network::{LoginError, Refusal};
 
 use super::super::sql::{Reader, Token};
 use super::super::{Question, escape, unescape};
+use super::accounts::Account;
 use super::{Answer, Failure, Outcome, Session, failure, near, unknown_database};
 
 /// The file in the data directory with a name and a password on each line. The last one counts.
@@ -179,7 +180,8 @@ impl Session<'_, '_> {
     /// Runs `CREATE USER`, `ALTER USER` or `GRANT … TO`, from the user's name on.
     pub fn set_password(&mut self, r: &mut Reader<'_>, tag: &'static str) -> Answer {
         r.take("if exists");
-        let user = r.tokens.get(r.at).ok_or_else(|| near(r.tokens, r.at))?.text();
+        let account = Account::read(&r.tokens[r.at..], self.mysql);
+        let user = account.ok_or_else(|| near(r.tokens, r.at))?.name;
         r.until(&["by", "password"]);
         let password = match r.tokens.get(r.at + 1) {
             Some(Token::Text(password)) => password.as_str(),
@@ -187,7 +189,7 @@ impl Session<'_, '_> {
             _ => return Ok(Outcome::Done(tag, 0)),
         };
 
-        let line = format!("{}\t{}\n", escape(user), escape(password));
+        let line = format!("{}\t{}\n", escape(&user), escape(password));
         let path = self.data_file(USERS_FILE);
         let written = self.cx.files.write(&path, &line, true);
         written.map_err(|why| failure(1396, "HY000", why.into(), why.into()))?;
