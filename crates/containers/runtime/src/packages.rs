@@ -109,12 +109,15 @@ pub(crate) fn run(
     manager: &str,
     words: &[String],
     container: &str,
+    compat: compat::Compat,
     files: &mut Files<'_>,
     assumed: &mut Vec<Assumption>,
 ) -> ProgramAction {
     let is_apk = manager == "apk";
     match Request::parse(words) {
-        Request::Install(packages) => return install(is_apk, &packages, container, files, assumed),
+        Request::Install(packages) => {
+            return install(is_apk, &packages, container, compat, files, assumed);
+        }
         Request::Update if !is_apk => return update_lists(files),
         Request::Remove(mut packages) => {
             packages.retain(|package| has_simulated_program(package));
@@ -142,12 +145,15 @@ fn install(
     is_apk: bool,
     packages: &[&str],
     container: &str,
+    compat: compat::Compat,
     files: &mut Files<'_>,
     assumed: &mut Vec<Assumption>,
 ) -> ProgramAction {
     let names: Vec<&str> = packages.iter().map(|package| without_version(package)).collect();
     for name in &names {
-        if let Err(why) = write_placeholders(name, files) {
+        if let Err(why) = write_placeholders(name, files)
+            && (!is_apk || compat.has(compat::Change::ProgramErrors))
+        {
             return locked(is_apk, why);
         }
     }
