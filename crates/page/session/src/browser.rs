@@ -11,11 +11,13 @@ mod error_page;
 mod tests;
 mod url;
 
+use std::borrow::Cow;
+
 use api::core::v1::{Pod, Service};
 use api::selector::Selector;
 use api::{Key as ObjectKey, Kind as _, Object};
 use base::Instant;
-use cluster::{Cluster, Command as Input};
+use cluster::{Cluster, Command as Input, Entry};
 use i18n::t;
 use network::{HttpResponse, Trace};
 use protocol::{BrowserCommand, Key, Message, UserAction, WebPage};
@@ -46,6 +48,8 @@ pub struct Browser {
     loads: u32,
     /// The displayed cluster's time and trace hash at the last load.
     loaded: Option<(Instant, u64)>,
+    /// The logged request that opened the URL. One that was opened in the past has none.
+    request: Option<Entry>,
 }
 
 impl Host {
@@ -59,6 +63,7 @@ impl Host {
         match command {
             BrowserCommand::Open(text) => {
                 self.state.browser.navigations += 1;
+                self.state.browser.request = None;
                 self.state.browser.url = Url::parse(&text, self.state.browser.url.as_ref());
                 if self.state.browser.url.is_none() {
                     let page = WebPage {
@@ -92,9 +97,16 @@ impl Host {
         self.out.extend(page.map(|page| Message::WebPage(Box::new(page))));
         self.state.browser = browser;
         if is_real {
+            let request = self.run.as_ref().and_then(|run| last_request(&run.cluster));
+            self.state.browser.request = request.cloned();
             self.request_refresh();
         }
     }
+}
+
+/// Returns the last request from the page in a cluster's log.
+fn last_request(cluster: &Cluster) -> Option<&Entry> {
+    cluster.log().iter().rfind(|entry| matches!(entry.command, Input::Request { .. }))
 }
 
 /// Says who requested a URL. `from` is the network's name of the sender.
@@ -128,17 +140,37 @@ fn suggested_url(cluster: &Cluster) -> Option<String> {
 impl Browser {
     /// Returns the tab as the log's last request left it, for a run that has just been replayed.
     pub(crate) fn after_replay(cluster: &Cluster) -> Browser {
-        let last = cluster.log().iter().rev().find_map(|entry| match &entry.command {
-            Input::Request { from, url } => {
-                Some((client::key_of_sender(from), Url::parse(url, None)?))
-            }
-            _ => None,
-        });
-        let Some((client, url)) = last else { return Browser::default() };
+        let request = last_request(cluster);
+        let Some(Entry { command: Input::Request { from, url }, .. }) = request else {
+            return Browser::default();
+        };
+        let Some(url) = Url::parse(url, None) else { return Browser::default() };
 
+        let client = client::key_of_sender(from);
         let is_automatic = client::route(cluster, "", &url).from == client;
         let client = if is_automatic { Key::default() } else { client };
-        Browser { url: Some(url), client, ..Browser::default() }
+        Browser { url: Some(url), client, request: request.cloned(), ..Browser::default() }
+    }
+
+    /// Returns the cluster from which to create a link to the `displayed` one.
+    ///
+    /// The recipient's tab opens the log's last request. After a rewind, that isn't the page on
+    /// screen, so a copy of the cluster requests the page once more.
+    pub(crate) fn cluster_to_share<'a>(&self, displayed: &'a Cluster) -> Cow<'a, Cluster> {
+        let Some(url) = &self.url else { return Cow::Borrowed(displayed) };
+        if self.request.is_some() && self.request.as_ref() == last_request(displayed) {
+            return Cow::Borrowed(displayed);
+        }
+
+        let route = client::route(displayed, &self.client, url);
+        let mut copy = displayed.clone();
+        copy.command(Input::Request {
+            from: sender(&route.from).into(),
+            url: route.url.to_string().into(),
+        });
+        // A replay runs all events of its last instant.
+        copy.run_until(copy.now());
+        Cow::Owned(copy)
     }
 
     /// Requests the current URL, following redirects. Returns `None` if there is no URL.

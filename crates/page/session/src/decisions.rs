@@ -39,7 +39,7 @@ pub struct Decisions {
     drawn: Vec<Option<Position>>,
     /// For each of [`LINKED_VIEWS`], the last decision that no new command may link to.
     linked: BTreeMap<View, Position>,
-    /// Whether Previous, Next or the end of a scene's step has paused a clock that was running.
+    /// Whether Previous, Next, a question or the end of a scene's step has paused a clock that was running.
     has_paused: bool,
 }
 

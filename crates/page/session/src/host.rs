@@ -329,6 +329,7 @@ impl Host {
             run,
             out: &mut self.out,
             frames: &mut self.frames,
+            browser: &self.state.browser,
             requests: &mut self.state.requests,
             workspace: &mut self.state.workspace,
         })

@@ -166,6 +166,9 @@ impl Host {
             self.state.workspace.link_log = Some(run.live().log().to_vec());
             self.state.browser = Browser::after_replay(&run.cluster);
         }
+        let requests = run.take_replayed_requests();
+        let is_new_question = run.opening_link.is_some()
+            && run.question.as_ref().is_some_and(|it| it.is_untouched(run.cluster.log()));
         self.out.extend(run.take_transcript());
         self.out.extend(run.finish_opening());
         if std::mem::take(&mut run.pause_on_open) {
@@ -175,7 +178,15 @@ impl Host {
         run.cluster.take_edits();
         self.subscribe_second_cluster();
 
-        self.context().iter_mut().for_each(CommandContext::send_prompt);
+        // What the question is about may be over within seconds.
+        if is_new_question {
+            self.pause_until_input(wall);
+        }
+
+        if let Some(mut context) = self.context() {
+            requests.iter().for_each(|request| context.report_replayed_request(request));
+            context.send_prompt();
+        }
         self.send_branches();
         self.run.iter_mut().for_each(Run::restore_progress);
         self.request_refresh();

@@ -7,13 +7,14 @@ use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use base::{Instant, Str};
-use cluster::{Cluster, Entry};
+use cluster::{Cluster, Command as Input, Entry};
 use history::BranchId;
 use i18n::t;
-use protocol::{LinkCommand, Message, Remedy, Reply};
+use protocol::{LinkCommand, Message, Moment, Remedy, Reply};
 use scenario::{Question, Share, TimelineEvent, remedy};
 use serde::{Deserialize, Serialize};
 
+use crate::feed::micros;
 use crate::run::Run;
 use crate::{Host, downloads, export_review, saving};
 
@@ -101,6 +102,16 @@ impl QuestionThread {
     /// Returns the index in the link's log of the answer's first command, if it has one.
     pub fn answer_start(&self) -> Option<usize> {
         (!self.done.is_empty()).then_some(self.before.len())
+    }
+
+    /// Returns the branch that has the answer's commands, once there is one without them.
+    pub fn answer_branch(&self) -> Option<BranchId> {
+        self.with
+    }
+
+    /// Returns whether the question has no answer, and nothing was done in `log` since it was asked.
+    pub fn is_untouched(&self, log: &[Entry]) -> bool {
+        self.exchange.says.is_none() && self.since(log).is_empty()
     }
 
     fn state(&self, cluster: &Cluster) -> protocol::Question {
@@ -202,18 +213,28 @@ impl Run {
         let Some(question) = &self.question else { return false };
         let log = asked.live().log();
 
+        // A link can end with a request that only it has, for the page that the Browser tab showed.
+        let before = match &question.before[..] {
+            [rest @ .., Entry { command: Input::Request { .. }, .. }] if !rest.is_empty() => rest,
+            all => all,
+        };
+
         // A link can lack downloads and files, so only the times of the entries are comparable.
         question.exchange.says.is_some()
-            && (1..=log.len()).contains(&question.before.len())
-            && question.before.iter().zip(log).all(|(theirs, ours)| theirs.at == ours.at)
+            && (1..=log.len()).contains(&before.len())
+            && before.iter().zip(log).all(|(theirs, ours)| theirs.at == ours.at)
             && self.origin.file().trim() == asked.origin.file().trim()
     }
 
     /// Sends a share of the displayed moment, as a link and as a run file.
     pub(crate) fn send_link(&self, share: Share, version: &str, out: &mut Vec<Message>) {
         let file = self.shared_file(&share, version);
+        let moment = share.moment.zip(share.trace).map(|(since_start, trace)| Moment {
+            at: micros(Instant::START + since_start),
+            trace: format!("{trace:016x}"),
+        });
         let fragment = downloads::without_repositories(share).to_link().unwrap_or_default();
-        out.push(Message::Share { fragment, file, moment: Some(self.moment()) });
+        out.push(Message::Share { fragment, file, moment });
     }
 }
 
@@ -249,7 +270,8 @@ impl Host {
             LinkCommand::Ask { asks, about } => {
                 let about = about.map(Str::from);
                 let question = Question { asks: sanitize(&asks), about, ..Question::default() };
-                let share = Share { view, talk: Some(question), ..run.share_at(&run.cluster) };
+                let cluster = self.state.browser.cluster_to_share(&run.cluster);
+                let share = Share { view, talk: Some(question), ..run.share_at(&cluster) };
                 run.send_link(share, self.version, &mut self.out);
             }
             LinkCommand::Answer { says, by } => {

@@ -11,7 +11,7 @@ use base::Instant;
 use cluster::Asked;
 use cluster::decisions::{Decision, NetworkRequest, Position, Report, Sort};
 use network::Trace;
-use protocol::{FollowState, Key, Message, View};
+use protocol::{EXTERNAL_CLIENT, FollowState, Key, Message, View};
 use viewmodel::Source as _;
 
 use crate::decisions::user_requests;
@@ -20,7 +20,7 @@ use crate::host::{CommandContext, sender};
 use crate::source::ClusterSource;
 
 /// The number of recent request traces kept for Follow mode.
-const KEPT_MAX: usize = 30;
+pub(crate) const KEPT_MAX: usize = 30;
 /// The trace ID of the latest dry run. Other IDs start at 1.
 const PREVIEW_ID: u32 = 0;
 /// The diagram key of the sender for requests from the terminal itself.
@@ -157,6 +157,17 @@ impl CommandContext<'_> {
             let from = viewmodel::key_of(Pod::INFO, pod);
             self.send_trace(decision.position.at, from, request.url.clone(), &request.trace);
         }
+    }
+
+    /// Reports the trace of a request that a link's replay has sent.
+    pub(crate) fn report_replayed_request(&mut self, decision: &Decision) {
+        let Report::NetworkRequest(request) = &decision.report else { return };
+        let from = match (&request.pod, &request.origin) {
+            (Some(pod), _) => viewmodel::key_of(Pod::INFO, pod),
+            (None, network::Origin::Node(node)) => format!("node/{node}"),
+            (None, _) => EXTERNAL_CLIENT.into(),
+        };
+        self.send_trace(decision.position.at, from, request.url.clone(), &request.trace);
     }
 
     /// Stores a trace and sends it to the page. Returns its ID.

@@ -16,7 +16,7 @@ use viewmodel::{HistorySnapshot, Views};
 
 use crate::actions;
 use crate::branch::{BranchState, SuspendedCluster};
-use crate::decisions::{Decisions, Displayed};
+use crate::decisions::{Decisions, Displayed, user_requests};
 use crate::feed::{ClusterFacts, Feed};
 use crate::futures::SavedFutures;
 use crate::host::{Attaching, Beside};
@@ -546,6 +546,9 @@ impl Run {
     pub(crate) fn request_transcript(&mut self) {
         if self.reports_replay && self.editor.is_none() && !self.replay.is_empty() {
             self.pending_transcript = Some(PendingTranscript::default());
+            if !self.cluster.is_tracking(&user_requests()) {
+                self.cluster.track(user_requests(), None);
+            }
         }
     }
 
@@ -567,6 +570,8 @@ impl Run {
     }
 
     pub(crate) fn run_next(&mut self, until: Instant) -> bool {
+        self.note_replayed_request();
+
         let next = self.replay.front().map(|entry| entry.at).filter(|at| *at <= until);
         let (Some(replayer), Some(at)) = (&mut self.replayer, next) else {
             return history::skip(&mut self.cluster, &mut self.replay, until);

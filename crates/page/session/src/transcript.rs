@@ -5,13 +5,19 @@
 #[cfg(test)]
 mod tests;
 
+use std::collections::VecDeque;
+use std::sync::Arc;
+
 use base::BTreeMap;
+use cluster::decisions::Decision;
 use cluster::{Command as Input, Entry};
 use i18n::t;
 use protocol::{Message, ReplayedCommand, ReplayedEntry, TerminalMessage};
 
+use crate::decisions::user_requests;
 use crate::feed::micros;
 use crate::outputs::{COMMAND_BYTES_MAX, Output};
+use crate::requests::KEPT_MAX;
 use crate::run::Run;
 use crate::{actions, browser, faults, terminal};
 
@@ -25,9 +31,32 @@ const BYTES_MAX: usize = 64 << 10;
 pub(crate) struct PendingTranscript {
     /// The number that each replayed entry's shell session has, if it has one, by index in the log.
     pub sessions: BTreeMap<usize, usize>,
+    /// The latest HTTP requests that the replayed entries have sent, oldest first.
+    requests: VecDeque<Arc<Decision>>,
 }
 
 impl Run {
+    /// Keeps the request that the replay's last step has sent, if any. The cluster has only the latest.
+    pub(crate) fn note_replayed_request(&mut self) {
+        let Some(PendingTranscript { requests, .. }) = &mut self.pending_transcript else { return };
+        let Some(latest) = self.cluster.latest_decision(&user_requests()) else { return };
+        if requests.back().is_some_and(|last| last.position == latest.position) {
+            return;
+        }
+
+        if requests.len() == KEPT_MAX {
+            requests.pop_front();
+        }
+        requests.push_back(latest.clone());
+    }
+
+    /// Returns the requests of the replay, for the Browser tab. Call this before [`Run::take_transcript`].
+    pub(crate) fn take_replayed_requests(&mut self) -> VecDeque<Arc<Decision>> {
+        self.note_replayed_request();
+        let pending = self.pending_transcript.as_mut();
+        pending.map(|pending| std::mem::take(&mut pending.requests)).unwrap_or_default()
+    }
+
     /// Returns the message with the transcript, if the run has just replayed one.
     pub(crate) fn take_transcript(&mut self) -> Option<Message> {
         let pending = self.pending_transcript.take()?;

@@ -80,6 +80,8 @@ pub(crate) struct Workspace {
     cursor: Option<(String, CursorRequest)>,
     /// The log of the link that the run came from, until its applied manifests are among the files.
     pub link_log: Option<Vec<cluster::Entry>>,
+    /// The branch with an answer's commands and the manifests that it gets, until it becomes live.
+    answer_manifests: Option<(BranchId, Vec<Str>)>,
     /// Whether the page is a figure, which doesn't open those manifests.
     is_for_figure: bool,
     last_edit: u32,

@@ -2,7 +2,8 @@
 
 use base::BTreeSet;
 use protocol::{
-    BrowserCommand, Clock, Command, EXTERNAL_CLIENT, Message, Speed, Start, UserAction, WebPage,
+    BrowserCommand, Clock, Command, EXTERNAL_CLIENT, LinkCommand, Message, Speed, Start,
+    TimeCommand, UserAction, WebPage,
 };
 
 use crate::tests::page::{Page, running};
@@ -318,4 +319,70 @@ fn a_link_opens_the_senders_last_page_from_the_same_client() {
         first.client
     );
     assert!(recipient.transcript().contains(&notes), "{}", recipient.transcript());
+}
+
+fn opened(fragment: &str) -> Page {
+    let mut page = Page::open(Start::Share(fragment.into()));
+    page.until("the link to replay", |page| page.repeated.is_some());
+    page
+}
+
+#[test]
+fn a_link_from_before_the_request_opens_the_page_that_the_sender_saw() {
+    let mut sender = running();
+    sender.finish("kubectl scale deployment web --replicas=0; sleep 5");
+    let at = sender.at;
+    sender.finish("sleep 1; kubectl scale deployment web --replicas=1; sleep 10");
+    assert!(sender.visit("http://web").ok);
+    let log_len = sender.log_len();
+
+    sender.send(Command::Time(TimeCommand::Go { branch: None, at }));
+    sender.until("the past", |page| page.look.is_some() && !page.host.is_seeking());
+    let seen = sender.browse(BrowserCommand::Refresh).unwrap();
+    assert!(!seen.ok);
+
+    let ask = LinkCommand::Ask { asks: "Why?".into(), about: None };
+    for command in [Command::Share { from_start: false }, Command::Link(ask)] {
+        sender.send(command);
+        let mut recipient = opened(&sender.fragment);
+        assert_eq!(recipient.repeated, sender.moment.clone().map(|moment| (moment, Some(true))));
+
+        let page = recipient.browse(BrowserCommand::Refresh).expect("the link has a page");
+        assert_eq!((&page.url, &page.status), (&seen.url, &seen.status));
+    }
+    assert_eq!(sender.host.run().unwrap().live().log().len(), log_len);
+
+    let mut helper = opened(&sender.fragment);
+    helper.send(Command::Link(LinkCommand::Answer { says: "So.".into(), by: String::new() }));
+    let answer = opened(&helper.fragment);
+    assert!(answer.host.run().unwrap().answers(sender.host.run().unwrap()));
+}
+
+#[test]
+fn a_link_lists_the_senders_requests() {
+    let mut sender = running();
+    sender.visit("http://web/menu");
+    sender.finish("curl -s http://web/");
+    sender.finish("kubectl exec deploy/client -- wget -qO- http://web/inside");
+    sender.browse(BrowserCommand::Client("node/node-1".into()));
+    sender.visit("http://web/last");
+    sender.send(Command::Share { from_start: false });
+
+    let mut host = crate::Host::default();
+    host.handle(Command::Boot { start: Start::Share(sender.fragment) }, &|| 0.0, &|| 0.0);
+    while host.is_opening() {
+        host.slice(&|| 0.0);
+    }
+
+    let mut traces = Vec::new();
+    for message in host.take() {
+        if let Message::Trace(trace) = message {
+            traces.push(trace);
+        }
+    }
+    let urls: Vec<&str> = traces.iter().map(|trace| trace.url.as_str()).collect();
+    assert_eq!(urls, ["http://web/menu", "http://web/", "http://web/inside", "http://web/last"]);
+    assert!(traces[1].ok && !traces[3].ok);
+    assert!(traces[2].from.starts_with("pod/default/client-"));
+    assert_eq!(traces[3].from, "node/node-1");
 }

@@ -7,6 +7,7 @@ use protocol::{Command, DecisionId, FROM, LessonCommand, LogLine, Message, View}
 use scenario::{Share, ViewSpec};
 
 use super::Frames;
+use crate::browser::Browser;
 use crate::decisions::LINKED_VIEWS;
 use crate::requests::RecentRequests;
 use crate::run::{OutputTarget, Run};
@@ -43,6 +44,7 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) run: &'a mut Run,
     pub(crate) out: &'a mut Vec<Message>,
     pub(super) frames: &'a mut Frames,
+    pub(super) browser: &'a Browser,
     pub(crate) requests: &'a mut RecentRequests,
     pub(crate) workspace: &'a mut Workspace,
 }
@@ -210,7 +212,8 @@ impl CommandContext<'_> {
         }
 
         if !from_start {
-            let share = Share { view, ..self.run.share_at(&self.run.cluster) };
+            let cluster = self.browser.cluster_to_share(&self.run.cluster);
+            let share = Share { view, ..self.run.share_at(&cluster) };
             return self.run.send_link(share, self.version, self.out);
         }
 

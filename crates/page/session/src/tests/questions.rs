@@ -98,6 +98,18 @@ fn a_question_is_answered_and_the_asker_sees_the_cluster_with_and_without() {
 }
 
 #[test]
+fn a_question_stays_at_its_moment_until_the_reader_acts() {
+    let mut helper = opened(&question());
+    let asked_at = helper.repeated.clone().unwrap().0.at;
+    helper.pass(3_000.0);
+    assert_eq!(helper.at, asked_at);
+
+    helper.finish("kubectl get pods");
+    helper.pass(3_000.0);
+    assert!(helper.at > asked_at + 2_000_000);
+}
+
+#[test]
 fn an_answer_can_be_text_only() {
     let mut helper = opened(&question());
     helper.send(Command::Link(LinkCommand::Answer { says: "Wait.".into(), by: String::new() }));

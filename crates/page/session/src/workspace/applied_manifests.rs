@@ -25,7 +25,33 @@ impl Workspace {
         let has_files = self.has_tabs() || !self.editor.drafts.is_empty();
         let start = if has_files { answer_start.unwrap_or(log.len()) } else { 0 };
 
-        for text in latest_manifests(log.get(start..).unwrap_or_default()) {
+        let manifests = latest_manifests(log.get(start..).unwrap_or_default());
+        self.open_manifests(&manifests, run);
+
+        // An answer opens on the branch without its commands, and each branch has its own drafts.
+        let answer_branch = run.question.as_ref().and_then(|question| question.answer_branch());
+        self.answer_manifests = answer_branch.map(|branch| (branch, manifests));
+
+        // Storing drafts saves the run, which only looking at a link must not do.
+        if !has_files && self.has_tabs() {
+            self.sent.editor = self.stored_editor();
+            self.sent.unstored_since = Some(run.live().log().len());
+        }
+    }
+
+    /// Opens an answer's manifests if its branch has just become live for the first time, and
+    /// returns them.
+    pub(super) fn open_answer_manifests(&mut self, run: &Run) -> Vec<Str> {
+        let due = self.answer_manifests.take_if(|(branch, _)| *branch == run.past.live());
+        let Some((_, manifests)) = due else { return Vec::new() };
+
+        self.open_manifests(&manifests, run);
+        manifests
+    }
+
+    /// Opens the file that has each text, or else adds one. No file is replaced.
+    fn open_manifests(&mut self, manifests: &[Str], run: &Run) {
+        for text in manifests {
             if let Some((path, _)) = self.files(run).iter().find(|(_, other)| *other == text) {
                 self.open(path);
                 continue;
@@ -39,17 +65,11 @@ impl Workspace {
                 draft.since = 0;
             }
         }
-
-        // Storing drafts saves the run, which only looking at a link must not do.
-        if !has_files && self.has_tabs() {
-            self.sent.editor = self.stored_editor();
-            self.sent.unstored_since = Some(run.live().log().len());
-        }
     }
 }
 
 /// Returns the applied texts, oldest first, without those whose objects were all applied again.
-fn latest_manifests(log: &[Entry]) -> Vec<&Str> {
+fn latest_manifests(log: &[Entry]) -> Vec<Str> {
     let mut manifests = Vec::new();
     let mut seen = BTreeSet::new();
 
@@ -64,7 +84,7 @@ fn latest_manifests(log: &[Entry]) -> Vec<&Str> {
         }
 
         if manifests.is_empty() || seen.len() > seen_count {
-            manifests.push(text);
+            manifests.push(text.clone());
         }
         if manifests.len() == MANIFESTS_MAX {
             break;

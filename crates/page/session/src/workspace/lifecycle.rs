@@ -185,8 +185,10 @@ impl Workspace {
             None => self.start_branch(left, run),
         }
 
+        let manifests = self.open_answer_manifests(run);
         drafts.retain(|draft| {
             !super::is_kubectl_edit(&draft.path)
+                && manifests.iter().all(|text| text.as_str() != draft.text)
                 && self.read(&draft.path, run).as_ref() != Some(&draft.text)
         });
         self.left_behind.remove(&live);

@@ -1,6 +1,6 @@
 //! Opens links, and looks at their recipients' files.
 
-use protocol::{Command, LinkCommand, Start, StoredFiles};
+use protocol::{Command, FileCommand, LinkCommand, Start, StoredFiles, TimeCommand};
 
 use crate::tests::page::{Page, running};
 
@@ -88,9 +88,11 @@ fn a_figure_opens_no_manifest() {
     assert!(page.files.tabs.is_empty());
 }
 
-#[test]
-fn an_answer_has_the_fixed_manifest() {
-    let mut asker = running();
+/// Returns a page that has applied a file of its own, and the answer to its question.
+fn asker_and_answer() -> (Page, String) {
+    let mut asker = Page::with_files(Start::Default, StoredFiles::default());
+    asker.until("a running cluster", Page::alive);
+    asker.file(FileCommand::Add { name: "app.yaml".into(), text: config_map("wall", "red") });
     apply(&mut asker, config_map("wall", "red"));
     asker.send(Command::Link(LinkCommand::Ask { asks: "Why?".into(), about: None }));
 
@@ -98,7 +100,42 @@ fn an_answer_has_the_fixed_manifest() {
     apply(&mut colleague, config_map("wall", "white"));
     colleague.send(Command::Link(LinkCommand::Answer { says: "So.".into(), by: String::new() }));
 
-    assert_eq!(opened(&colleague.fragment).front().text, config_map("wall", "white"));
+    (asker, colleague.fragment)
+}
+
+/// Chooses "Use this version", and checks that the fixed manifest is in front before and after.
+#[track_caller]
+fn accept_answer(page: &mut Page) {
+    page.until("the comparison", |page| page.compared.is_some());
+    page.pass(500.0);
+    assert_eq!(page.front().text, config_map("wall", "white"));
+
+    let branch = page.question.clone().and_then(|question| question.answer?.branch).unwrap();
+    page.send(Command::Time(TimeCommand::Switch(branch)));
+    page.send(Command::Link(LinkCommand::Close));
+    page.pass(500.0);
+    assert_eq!(page.front().text, config_map("wall", "white"));
+}
+
+#[test]
+fn an_accepted_answer_has_the_fixed_manifest() {
+    let mut page = opened(&asker_and_answer().1);
+    accept_answer(&mut page);
+
+    assert_eq!(tabs(&page), ["wall.yaml"]);
+    assert_eq!(tabs(&page.reloaded()), ["wall.yaml"]);
+}
+
+#[test]
+fn the_asker_gets_the_fixed_manifest_and_keeps_their_own_file() {
+    let (mut asker, answer) = asker_and_answer();
+    asker.send(Command::Boot { start: Start::Share(answer) });
+    asker.file(FileCommand::Restore(asker.host.state.run_number, StoredFiles::default()));
+    accept_answer(&mut asker);
+
+    assert_eq!(tabs(&asker), ["app.yaml", "wall.yaml"]);
+    assert_eq!(tabs(&asker.reloaded()), ["app.yaml", "wall.yaml"]);
+    assert_eq!(asker.prints("cat app.yaml"), config_map("wall", "red"));
 }
 
 #[test]
