@@ -47,6 +47,21 @@ test("each output is one tab stop, and the arrow keys reach its links", async ()
   assertQuiet(opened);
 });
 
+test("the terminal shows its last output again once Shift+Tab has passed through it", async () => {
+  const opened = await play("", LAPTOP);
+  const { page } = opened;
+  await type(page, "kubectl get pods -A; seq 80");
+  const output = page.locator(".terminal .scroll");
+  await output.getByText(/79\s+80/).waitFor();
+  const pixelsBelow = () => output.evaluate((it) => it.scrollHeight - it.scrollTop - it.clientHeight);
+
+  await keys(page, "Shift+Tab", "Shift+Tab");
+  assert.ok((await pixelsBelow()) > 100);
+  while (await page.locator(".terminal :focus").count()) await keys(page, "Shift+Tab");
+  assert.ok((await pixelsBelow()) < 2);
+  assertQuiet(opened);
+});
+
 test("Find leads from the prompt into the editor, which shows the way out when it keeps a Tab", async () => {
   const opened = await play("", LAPTOP);
   const { page } = opened;
@@ -59,6 +74,11 @@ test("Find leads from the prompt into the editor, which shows the way out when i
   const hint = page.locator(".tab-hint");
   await keys(page, "ArrowDown", "Tab");
   assert.match(await hint.innerText(), /Escape, then Tab/);
+  assert.ok(await hint.isVisible());
+
+  await keys(page, "ArrowDown", "Tab");
+  assert.ok(await hint.isHidden());
+  await keys(page, "Tab");
   assert.ok(await hint.isVisible());
 
   await keys(page, "Escape", "Tab");

@@ -2,9 +2,6 @@
 // Keeps the editor from trapping the keyboard. Tab indents while the user is editing, and moves focus otherwise.
 import { make } from "./dom.js";
 
-/** How long the hint about leaving the editor stays. */
-const HINT_MS = 5000;
-
 /**
  * Makes Tab move focus from when the editor is entered, or Escape is pressed, until the next other key or click.
  * CodeMirror's own rule lasts only two seconds, and doesn't apply if Escape also closed a popup.
@@ -23,7 +20,8 @@ export function releaseTab(view) {
 }
 
 /**
- * Briefly shows how to leave the editor, at the first Tab that it keeps after it got the focus.
+ * Shows how to leave the editor, until the user types something else. That happens at the first Tab
+ * that it keeps after it got the focus, and whenever it keeps two in a row.
  * @param {import("@codemirror/view").EditorView} view
  * @param {() => string} text
  */
@@ -32,18 +30,20 @@ export function explainTab(view, text) {
   const hint = make("p", { className: "tab-hint", hidden: true, ariaHidden: "true" });
   view.dom.append(hint);
 
-  /** Set from the first Tab until the focus leaves. @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer;
+  let isFirstTab = true;
+  let followsTab = false;
   view.contentDOM.addEventListener("blur", () => {
-    clearTimeout(timer);
-    timer = undefined;
+    isFirstTab = true;
     hint.hidden = true;
   });
   view.contentDOM.addEventListener("keydown", ({ key, defaultPrevented }) => {
-    if (key !== "Tab" || !defaultPrevented || timer !== undefined) return;
+    if (key === "Shift") return;
 
-    hint.textContent = text();
-    hint.hidden = false;
-    timer = setTimeout(() => (hint.hidden = true), HINT_MS);
+    const isKeptTab = key === "Tab" && defaultPrevented;
+    hint.hidden = !(isKeptTab && (isFirstTab || followsTab));
+    if (!hint.hidden) hint.textContent = text();
+
+    if (isKeptTab) isFirstTab = false;
+    followsTab = isKeptTab;
   });
 }

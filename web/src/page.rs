@@ -62,7 +62,7 @@ pub use saving::{SavingState, UnsavedRun, WriteStatus};
 pub use scene::{OutputPlace, Picture};
 pub use side::{SideAction, SideState};
 pub use simulator::{Phase, SimulatorAction, SimulatorState};
-pub use sizes::{Divider, Sizes, WindowSize, window_size};
+pub use sizes::{Divider, Sizes, WindowSize, is_window_narrow, window_size};
 pub use stage::StageAction;
 pub use still::Still;
 pub use tutorial::{TutorialAction, TutorialState};

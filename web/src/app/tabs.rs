@@ -51,7 +51,8 @@ fn terminal(page: &Page, bus: &Bus) -> Html {
                 </div>
             }
             { link_card(page) }
-            <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} has_welcome={page.shows_welcome()} />
+            <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} has_welcome={page.shows_welcome()}
+                is_opening={page.is_playground_opening()} />
         </>
     }
 }

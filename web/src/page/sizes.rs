@@ -108,6 +108,12 @@ pub fn window_size() -> WindowSize {
     }
 }
 
+/// Returns whether the window is too narrow for two panes, however high it is.
+pub fn is_window_narrow() -> bool {
+    let width = web_sys::window().and_then(|window| window.inner_width().ok()?.as_f64());
+    width.is_some_and(|width| width < PANES_WIDTH_MIN)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -15,6 +15,11 @@ impl Page {
         self.run.has_welcome && self.activity == super::Activity::Playground
     }
 
+    /// Returns whether the playground's run, such as that of a link, is still on its way.
+    pub fn is_playground_opening(&self) -> bool {
+        !self.run.has_diagram && self.activity == super::Activity::Playground
+    }
+
     pub(super) fn apply_terminal(&mut self, action: TerminalAction) {
         if self.terminal.open == 0
             && matches!(action, TerminalAction::Clear | TerminalAction::Close(0))

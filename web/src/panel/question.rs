@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::canvas::focus;
 use crate::icon::{self, icon};
-use crate::page::{Action, Bus, LayoutAction, Tab, WindowSize, window_size};
+use crate::page::{Action, Bus, LayoutAction, Tab, WindowSize, is_window_narrow, window_size};
 use crate::panel::share::answer;
 use crate::track::Track;
 
@@ -121,12 +121,14 @@ fn sides(reply: &Reply, props: &QuestionCardProps, bus: &Bus) -> Html {
         })
     };
     let with = !props.is_comparing && shown == Some(branch);
+    // A narrow window has room for only the first side of a comparison.
+    let shows_both = props.is_comparing && !is_window_narrow();
     html! {
         <>
             <p class="choice" role="group" aria-label={t!("web-question-state")}>
-                { choice(t!("web-question-before"), "", !props.is_comparing && !with, TimeCommand::Now) }
+                { choice(t!("web-question-before"), "", !shows_both && !with, TimeCommand::Now) }
                 { choice(t!("web-question-after"), "", with, TimeCommand::Go { branch: Some(branch), at: end }) }
-                { choice(t!("web-question-both"), "wide", props.is_comparing, TimeCommand::Compare(Some(branch))) }
+                { choice(t!("web-question-both"), "wide", shows_both, TimeCommand::Compare(Some(branch))) }
             </p>
             <button type="button" class="button primary" onclick={take} title={t!("web-question-accept-hint")}>
                 { t!("web-question-accept") }

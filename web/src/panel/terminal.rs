@@ -17,9 +17,11 @@ mod screen;
 mod table;
 mod welcome;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use i18n::t;
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -59,6 +61,9 @@ pub struct TerminalProps {
     /// Whether the first tab begins with the welcome.
     #[prop_or_default]
     pub has_welcome: bool,
+    /// Whether the run is still opening, so that a tab without output says so.
+    #[prop_or_default]
+    pub is_opening: bool,
 }
 
 /// An optional label for each command of a tab.
@@ -107,7 +112,7 @@ pub fn Terminal(props: &TerminalProps) -> Html {
     let shell = |(at, elsewhere): (usize, &Labels)| {
         html! {
             <Shell key={props.screen.tabs[at].number} screen={props.screen.clone()} {at} elsewhere={elsewhere.clone()}
-                has_welcome={props.has_welcome && at == 0} />
+                has_welcome={props.has_welcome && at == 0} is_opening={props.is_opening} />
         }
     };
     html! { <div class="terminal">{ for props.screen.shown().into_iter().zip(&props.elsewhere).map(shell) }</div> }
@@ -120,6 +125,7 @@ struct ShellProps {
     at: usize,
     elsewhere: Labels,
     has_welcome: bool,
+    is_opening: bool,
 }
 
 /// Renders one tab's output and prompt.
@@ -164,6 +170,7 @@ fn Shell(props: &ShellProps) -> Html {
             }
         })
     };
+    let (on_output_focus, on_output_blur) = use_return_to_end(scroll.clone(), follows.clone());
     // Scroll to the output when a command is sent. On a phone, it may be off screen.
     let sends = {
         let scroll = scroll.clone();
@@ -228,12 +235,14 @@ fn Shell(props: &ShellProps) -> Html {
     html! {
         <div class={classes!("shell", is_open.then_some("open"))} {onfocusin} {onclick}>
             <div class="scroll" ref={scroll} {onscroll} ondblclick={Callback::from(whole_name)} tabindex="0"
-                role="region" aria-label={output}>
+                onfocusin={on_output_focus} onfocusout={on_output_blur} role="region" aria-label={output}>
                 if cleared > 0 {
                     <button type="button" class="link" onclick={reveal}>{ t!("web-terminal-earlier", rows = cleared_rows) }</button>
                 }
                 if props.has_welcome && cleared == 0 && !tab.entries.first().is_some_and(|entry| entry.has_cleared) {
                     <Welcome />
+                } else if props.is_opening && tab.entries.is_empty() {
+                    <div class="terminal-note">{ t!("web-loading") }</div>
                 }
                 { for entries.iter().enumerate().skip(cleared).map(|(i, entry)| html! {
                     <CommandOutput key={tab.dropped + i} entry={entry.clone()} elsewhere={props.elsewhere.get(i).copied().flatten()} />
@@ -267,6 +276,46 @@ fn Shell(props: &ShellProps) -> Html {
             <KeyRow />
         </div>
     }
+}
+
+/// Returns the output's `focusin` and `focusout` handlers. Tab scrolls to each of its stops, so output
+/// that was at its end when the keyboard entered it returns there when the focus leaves.
+#[hook]
+fn use_return_to_end(
+    scroll: NodeRef,
+    follows: Rc<RefCell<bool>>,
+) -> (Callback<FocusEvent>, Callback<FocusEvent>) {
+    let should_return = use_mut_ref(|| false);
+
+    let onfocusin = {
+        let (scroll, follows) = (scroll.clone(), follows.clone());
+        let should_return = should_return.clone();
+        Callback::from(move |event: FocusEvent| {
+            let target = event.target_dyn_into::<Element>();
+            let is_keyboard = target.is_some_and(|it| it.matches(":focus-visible") == Ok(true));
+            if !is_keyboard || crosses_edge(&event, &scroll) {
+                *should_return.borrow_mut() = is_keyboard && *follows.borrow();
+            }
+        })
+    };
+    let onfocusout = Callback::from(move |event: FocusEvent| {
+        if crosses_edge(&event, &scroll)
+            && should_return.take()
+            && let Some(element) = scroll.cast::<Element>()
+        {
+            *follows.borrow_mut() = true;
+            element.set_scroll_top(element.scroll_height());
+        }
+    });
+    (onfocusin, onfocusout)
+}
+
+/// Returns whether the focus comes from, or goes to, an element outside `container`.
+fn crosses_edge(event: &FocusEvent, container: &NodeRef) -> bool {
+    let (Some(container), Some(other)) = (container.get(), event.related_target()) else {
+        return false;
+    };
+    !container.contains(other.dyn_ref())
 }
 
 /// Renders kubectl's context and namespace, where they aren't the default.
