@@ -1,5 +1,6 @@
 # The API server and etcd diagrams.
 summary-component-outage = { $cause ->
+    [etcd] etcd ist gestoppt
     [quorum] etcd hat kein Quorum
     [partition] Der Node ist vom Netz getrennt
    *[stopped] Der API-Server ist gestoppt
@@ -124,6 +125,7 @@ summary-etcd-no-quorum = Der API-Server erreicht { $count } von { $total } Membe
 summary-etcd-failed = Die Anfrage scheiterte, während der API-Server { $count } von { $total } Mitgliedern erreichte.
 summary-etcd-election = Schreibvorgänge warten, während die Member einen Leader wählen.
 summary-etcd-no-api-server = Der API-Server ist gestoppt, daher schreibt nichts in etcd.
+summary-etcd-stopped = etcd ist gestoppt, daher lässt sich kein Schlüssel lesen oder schreiben.
 summary-etcd-no-write = Keine der letzten Revisionen hat einen Schlüssel mit diesem Präfix.
 
 etcd-revision = Revision { $revision }

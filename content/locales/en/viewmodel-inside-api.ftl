@@ -1,5 +1,6 @@
 # The API server and etcd diagrams.
 summary-component-outage = { $cause ->
+    [etcd] etcd is stopped
     [quorum] etcd has no quorum
     [partition] The node is partitioned
    *[stopped] The API server is stopped
@@ -124,6 +125,7 @@ summary-etcd-no-quorum = The API server reaches { $count } of { $total } members
 summary-etcd-failed = The request failed while the API server reached { $count } of { $total } members.
 summary-etcd-election = Writes wait while the members elect a leader.
 summary-etcd-no-api-server = The API server is stopped, so nothing writes to etcd.
+summary-etcd-stopped = etcd is stopped, so no key can be read or written.
 summary-etcd-no-write = No recent revision has a key with this prefix.
 
 etcd-revision = Revision { $revision }

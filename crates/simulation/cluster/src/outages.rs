@@ -1,18 +1,21 @@
 //! Reports which components don't work, and what they have logged. While the API server is
 //! down, no object shows that.
 
+use apiserver::http::Response;
 use base::Str;
 use kubelet::LogOptions;
 
 use crate::control_plane::{STATIC_PODS, file};
+use crate::edge::refused;
 use crate::faults::is_member;
+use crate::quorum::timed_out;
 use crate::{Body, Cluster, ComponentKind, Fault, Process};
 
 impl Cluster {
     /// Returns whether a component works on any host. Any etcd member stands for their quorum.
     pub fn is_working(&self, component: ComponentKind) -> bool {
         match component {
-            ComponentKind::ApiServer => self.server_running,
+            ComponentKind::ApiServer => self.is_api_server_listening(),
             ComponentKind::Etcd(_) => self.store_answers() && !self.is_etcd_stopped(),
             _ => self.processes.replicas(component, "").any(|pid| self.processes[pid].running),
         }
@@ -28,6 +31,16 @@ impl Cluster {
         self.is_etcd_stopped()
             && self.has_power(self.control_plane())
             && self.static_pod_serves(ComponentKind::ApiServer.as_str())
+    }
+
+    /// Returns whether the API server accepts connections, even if it can't serve their requests.
+    pub fn is_api_server_listening(&self) -> bool {
+        self.server_running || self.api_server_lacks_etcd()
+    }
+
+    /// Returns the response to every request while the API server serves none.
+    pub(crate) fn unserved(&self) -> Response {
+        if self.api_server_lacks_etcd() { timed_out() } else { refused() }
     }
 
     /// Returns whether a fault can be what stops a component.

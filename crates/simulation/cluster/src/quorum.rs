@@ -20,7 +20,7 @@ use sim::Queue;
 use terminal::workstation;
 
 use crate::decisions::Topic;
-use crate::edge::{HttpAnswer, refused};
+use crate::edge::HttpAnswer;
 use crate::engine::Event;
 use crate::parked::{ParkedId, Recipient};
 use crate::process::Pid;
@@ -121,7 +121,7 @@ impl Cluster {
     /// etcd or guest code.
     pub fn ask_http(&mut self, mut request: HttpRequest) -> Result<HttpAnswer, Later> {
         if !self.server_running {
-            return Ok(HttpAnswer::Response(refused()));
+            return Ok(HttpAnswer::Response(self.unserved()));
         }
         let is_read = matches!(request.method.as_str(), "GET" | "HEAD");
         if !is_read {
@@ -141,7 +141,9 @@ impl Cluster {
     /// Polls a waiting request. Returns `Err` with the handle if it is still waiting.
     pub fn answer_later(&mut self, later: Later) -> Result<HttpAnswer, Later> {
         match later.0 {
-            Pending::Read { .. } if !self.server_running => Ok(HttpAnswer::Response(refused())),
+            Pending::Read { .. } if !self.server_running => {
+                Ok(HttpAnswer::Response(self.unserved()))
+            }
             Pending::Write(number) => {
                 let answers = self.quorum.as_mut().map(|quorum| &mut quorum.answers);
                 let answer = answers.and_then(|answers| answers.remove(&number));
@@ -269,7 +271,7 @@ impl Cluster {
         etcd_result: Result<(), NoAnswer>,
     ) -> Result<Response, ParkedId> {
         Ok(match etcd_result {
-            Ok(()) if !self.server_running => refused(),
+            Ok(()) if !self.server_running => self.unserved(),
             Ok(()) => {
                 let answer = self.http_now(request)?;
                 self.pump();
@@ -318,6 +320,11 @@ pub(crate) fn no_answer(request: &HttpRequest, needs: Needs, error: NoAnswer) ->
     if needs == Needs::Write {
         return apiserver::http::refusal(request, &status(error));
     }
+    timed_out()
+}
+
+/// Returns the response to a request that etcd didn't answer in time.
+pub(crate) fn timed_out() -> Response {
     // Upstream omits `kind` here, so clients don't parse the body as a `Status`.
     let body = r#"{"metadata":{},"status":"Failure","message":"Timeout: request did not complete within the allotted timeout","reason":"Timeout","details":{},"code":504}"#;
     let headers = vec![(lit!("content-type"), lit!("text/plain; charset=utf-8"))];

@@ -10,7 +10,7 @@ use base::{BTreeMap, Str, bytes};
 use client::{Input, Outbox};
 
 use crate::component_logs::FollowedLog;
-use crate::edge::{plain, refused};
+use crate::edge::plain;
 use crate::effects::WatchedStream;
 use crate::local_changes::PodContents;
 use crate::parked::{ApiRequest, ParkedId, ParkedResult};
@@ -187,7 +187,7 @@ impl Cluster {
     /// Opens a stream without logging it, or parks the request if it waits for guest code.
     pub(crate) fn begin_stream(&mut self, request: &HttpRequest) -> Result<ParkedResult, ParkedId> {
         if !self.server_running {
-            return Ok(Err(refused()));
+            return Ok(Err(self.unserved()));
         }
         if let Some(response) = self.refused_by_store(request) {
             return Ok(Err(response));

@@ -182,16 +182,19 @@ struct Connection<'a> {
 
 impl Connection<'_> {
     /// Builds a request with the Pod's token. Fails with no response if the server can't be reached,
-    /// and with its error if etcd has no leader.
+    /// and with its error if etcd has stopped or has no leader.
     fn request(
         &self,
         method: &str,
         path: &str,
         headers: Headers<'_>,
     ) -> Result<HttpRequest, Response> {
-        let is_up = self.cluster.server_running && self.client.unreachable.is_none();
+        let is_up = self.cluster.is_api_server_listening() && self.client.unreachable.is_none();
         let token =
             self.client.credential("token").filter(|_| is_up).ok_or_else(Response::default)?;
+        if self.cluster.api_server_lacks_etcd() {
+            return Err(kubectl_response(self.cluster.unserved()));
+        }
 
         let request = with_kubectl_headers(HttpRequest::new(method, path), headers);
         // A token from `--token` comes first, and wins.

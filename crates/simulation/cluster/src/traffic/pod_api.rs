@@ -48,23 +48,17 @@ impl Cluster {
     ) -> Poll<()> {
         let body = request.body.as_bytes();
         self.secret_values.writes.add_request(&request.method, &request.path, body);
-        if self.api_server_lacks_etcd()
-            && request.tls
-            && let Some(check @ ("healthz" | "livez" | "readyz")) =
-                request.bare_path().strip_prefix('/')
-        {
-            let text =
-                format!("[+]ping ok\n[-]etcd failed: reason withheld\n{check} check failed\n");
-            journey.answered(API_WORK, HttpResponse::new(500, text));
-            return Poll::Ready(());
-        }
-        if !self.server_running {
+        if !self.is_api_server_listening() {
             journey.unanswered();
             return Poll::Ready(());
         }
         if !request.tls {
             let text = "Client sent an HTTP request to an HTTPS server.\n";
             journey.answered(API_WORK, HttpResponse::new(400, text));
+            return Poll::Ready(());
+        }
+        if self.api_server_lacks_etcd() {
+            journey.answered(API_WORK, without_etcd(request));
             return Poll::Ready(());
         }
 
@@ -198,4 +192,14 @@ fn network_response(response: apiserver::http::Response) -> HttpResponse {
 
 fn text(bytes: &[u8]) -> Str {
     String::from_utf8_lossy(bytes).into()
+}
+
+/// Returns the response of an API server that can't reach etcd.
+fn without_etcd(request: &HttpRequest) -> HttpResponse {
+    if let Some(check @ ("healthz" | "livez" | "readyz")) = request.bare_path().strip_prefix('/') {
+        let text = format!("[+]ping ok\n[-]etcd failed: reason withheld\n{check} check failed\n");
+        return HttpResponse::new(500, text);
+    }
+
+    network_response(crate::quorum::timed_out())
 }

@@ -96,7 +96,7 @@ impl ClusterAccess for Cluster {
 
 impl ApiAccess for Cluster {
     fn is_api_server_running(&self) -> bool {
-        self.server_running
+        self.is_api_server_listening()
     }
 
     fn is_api_server_without_etcd(&self) -> bool {

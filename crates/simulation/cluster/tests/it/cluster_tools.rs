@@ -76,6 +76,15 @@ fn a_stopped_cluster_keeps_its_objects_and_a_deleted_one_is_gone() {
 }
 
 #[test]
+fn minikube_reports_an_api_server_without_etcd_as_failing() {
+    let mut terminal = Terminal::on("minikube", 0);
+    terminal.prints("minikube ssh -- sudo mv /etc/kubernetes/manifests/etcd.yaml /tmp/", "");
+    terminal.cluster.run_for(base::Duration::secs(40));
+
+    terminal.fails("minikube status", "apiserver: Error");
+}
+
+#[test]
 fn loaded_and_built_images_need_no_pull() {
     let mut terminal = terminal();
     terminal.succeeds("minikube image load mine:1 && minikube image ls", "library/mine:1");

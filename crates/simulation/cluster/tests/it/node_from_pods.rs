@@ -33,6 +33,23 @@ fn check_throttling(command: &str, limit: &str, expected: (i64, i64)) {
 }
 
 #[test]
+fn clients_in_a_pod_reach_an_api_server_that_has_lost_etcd() {
+    let script = "sleep 100; kubectl get pods; curl -sk https://kubernetes/version; sleep 1d";
+    let mut terminal = start(&format!("image: alpine/k8s:1.31.0, command: [sh, -c, \"{script}\"]"));
+    let move_manifest =
+        |from: &str, to: &str| format!("sudo mv {from}/etcd.yaml {to} && echo moved");
+
+    terminal.succeeds(&move_manifest("/etc/kubernetes/manifests", "/tmp"), "moved");
+    terminal.cluster.run_for(Duration::secs(60));
+    terminal.succeeds(&move_manifest("/tmp", "/etc/kubernetes/manifests"), "moved");
+    terminal.cluster.run_for(Duration::secs(40));
+
+    let (_, log) = terminal.run("kubectl logs app");
+    assert!(log.contains("Error from server (Timeout)") && log.contains(r#""code":504"#), "{log}");
+    assert!(!log.contains("refused"), "{log}");
+}
+
+#[test]
 fn a_load_above_the_limit_is_throttled_in_every_period() {
     check_throttling(r#"[stress, --cpu, "1"]"#, "200m", (100, 80));
 }

@@ -39,7 +39,7 @@ pub struct WatchId(pub u64);
 
 /// The API server: its HTTP interface, and direct reads for the programs that don't use kubectl's client.
 pub trait ApiAccess {
-    /// Returns whether the API server is running.
+    /// Returns whether the API server is running, with or without etcd.
     fn is_api_server_running(&self) -> bool;
 
     /// Returns whether the API server accepts connections, but serves nothing because etcd has stopped.

@@ -33,7 +33,7 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     items.extend(raft.iter().flat_map(Raft::items));
 
     let mut api_server = plain(API_SERVER, Kind::ApiServer, "kube-apiserver");
-    if !is_served {
+    if !is_served && !inside.cluster.is_api_server_listening() {
         api_server.state = state(StatusIcon::Off, t!("etcd-unplugged"));
     }
     items.push(api_server);
@@ -43,6 +43,9 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     items.push(writer::item(inside, selection.shown));
 
     let answer = match (&raft, selection.shown) {
+        _ if !is_served && inside.cluster.is_etcd_stopped() => {
+            marked(StatusIcon::Off, t!("summary-etcd-stopped"))
+        }
         _ if !is_served => marked(StatusIcon::Off, t!("summary-etcd-no-api-server")),
         (Some(raft), _) if let Some(problem) = raft.problem(report) => problem,
         (_, None) => says(t!("summary-etcd-no-write")),

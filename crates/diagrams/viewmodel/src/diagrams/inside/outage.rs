@@ -12,6 +12,8 @@ use crate::diagrams::marked;
 pub enum Outage {
     /// The API server's process doesn't run.
     Stopped,
+    /// The API server runs, but etcd's static Pod doesn't.
+    NoEtcd,
     /// The API server can't reach a majority of etcd's members.
     NoQuorum,
     /// The component's node can't reach the control plane.
@@ -21,6 +23,9 @@ pub enum Outage {
 impl Outage {
     /// Returns what keeps the API server from serving any client.
     pub fn of_cluster(inside: &Inside<'_>) -> Option<Outage> {
+        if inside.cluster.api_server_lacks_etcd() {
+            return Some(Outage::NoEtcd);
+        }
         if !inside.cluster.server_running() {
             return Some(Outage::Stopped);
         }
@@ -65,6 +70,7 @@ pub fn summary(inside: &Inside<'_>, view: View, node: &str) -> Option<Answer> {
 
     let (mark, cause) = match outage {
         Outage::Stopped => (StatusIcon::Off, "stopped"),
+        Outage::NoEtcd => (StatusIcon::Failed, "etcd"),
         Outage::NoQuorum => (StatusIcon::Failed, "quorum"),
         Outage::Partition => (StatusIcon::Off, "partition"),
     };

@@ -32,6 +32,9 @@ fn components(state: State<'_>) -> Check {
             is_listed(state, &format!("part/{}", kind.as_str()), "is stopped")?;
         }
     }
+    if state.cluster.is_etcd_stopped() {
+        is_listed(state, "part/etcd", "is stopped")?;
+    }
     for node in state.api.all("node").filter(|node| !node.is_terminating()) {
         if state.cluster.lacks_proxy(&node.name.as_str().into()) {
             is_listed(state, &format!("part/kube-proxy/{}", node.name), "is stopped")?;

@@ -216,6 +216,7 @@ pub fn check_all_clear(api: &Api, cluster: &Cluster) -> Check {
     {
         ensure(cluster.is_working(kind), format_args!("{} is stopped", kind.as_str()))?;
     }
+    ensure(!cluster.is_etcd_stopped(), "etcd is stopped")?;
     for node in api.all("node").filter(|node| !node.is_terminating()) {
         ensure(cluster.has_power(&node.name), format_args!("{} has no power", node.name))?;
     }

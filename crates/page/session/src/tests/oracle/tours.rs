@@ -113,6 +113,17 @@ fn etcd_loses_its_leader_and_its_quorum() {
 }
 
 #[test]
+fn the_api_server_outlives_etcd() {
+    const CLUSTER: &str = "{nodes: 1, provider: none, addons: [], controlPlane: node}";
+    let steps = || vec![run("ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /tmp/", 40)];
+
+    check(CLUSTER, View::Etcd, None, steps(), "etcd-stopped");
+    for view in [View::ApiServer, View::Controllers, View::Scheduler, View::Kubelet] {
+        check(CLUSTER, view, None, steps(), "component-outage");
+    }
+}
+
+#[test]
 fn the_scheduler_preempts() {
     let large = "resources: {requests: {cpu: 3}}";
     let steps = vec![

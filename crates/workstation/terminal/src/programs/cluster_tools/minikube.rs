@@ -185,7 +185,8 @@ fn status(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let cluster = &*call.cluster;
     let state = |is_running: bool| if is_running { "Running" } else { "Stopped" };
     let mut text = String::new();
-    let mut is_healthy = cluster.is_api_server_running();
+    let lacks_etcd = cluster.is_api_server_without_etcd();
+    let mut is_healthy = cluster.is_api_server_running() && !lacks_etcd;
     for (index, node) in call.nodes().iter().enumerate() {
         let host = state(cluster.has_power(node));
         let has_kubelet = cluster.is_unit_running(node, Unit::Kubelet);
@@ -194,7 +195,8 @@ fn status(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
 
         text += &format!("{node}\ntype: {role}\nhost: {host}\nkubelet: {}\n", state(has_kubelet));
         if index == 0 {
-            let server = state(cluster.is_api_server_running());
+            // minikube finds the process, and then asks its `/healthz`.
+            let server = if lacks_etcd { "Error" } else { state(cluster.is_api_server_running()) };
             text += &format!("apiserver: {server}\nkubeconfig: Configured\n");
         }
         text.push('\n');

@@ -58,6 +58,11 @@ pub const OPERATIONS: &[Operation] = &[
         Inject(|_, _| Fault::CutLink("etcd-2".into())),
         Inject(|_, _| Fault::MendLink("etcd-2".into())),
     ),
+    fault(
+        &["node/control-plane"],
+        Run("ssh $NAME sudo mv /etc/kubernetes/manifests/etcd.yaml /root/"),
+        Run("ssh $NAME sudo mv /root/etcd.yaml /etc/kubernetes/manifests/"),
+    ),
     // The scheduler and the kubelet.
     fault(
         CLUSTER,
@@ -122,7 +127,8 @@ fn outage(claim: &Claim<'_>) -> Check {
 
     let (reachable, total) = etcd::reachable(cluster);
     match claim.argument("cause") {
-        "stopped" => ensure(!cluster.server_running(), "the API server runs"),
+        "stopped" => ensure(!cluster.is_api_server_listening(), "the API server runs"),
+        "etcd" => ensure(cluster.is_etcd_stopped(), "etcd runs"),
         "quorum" => ensure(total > 0 && 2 * reachable <= total, "etcd has a quorum"),
         "partition" => ensure(kubelet::Node::of(claim)?.is_partitioned, "the node is connected"),
         cause => Err(format!("{cause} is no outage")),

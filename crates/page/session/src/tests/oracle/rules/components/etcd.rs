@@ -10,8 +10,9 @@ use crate::tests::oracle::claim::{Claim, Rule, ensure};
 
 pub const RULES: &[Rule] = &[
     ("summary-etcd-no-api-server", |claim| {
-        ensure(!claim.cluster.server_running(), "the API server runs")
+        ensure(!claim.cluster.is_api_server_listening(), "the API server runs")
     }),
+    ("summary-etcd-stopped", |claim| ensure(claim.cluster.is_etcd_stopped(), "etcd runs")),
     ("summary-etcd-no-write", |claim| {
         let prefix = &claim.board.item(KEY_SPACE).ok_or("no prefix is drawn")?.label;
         let has_prefix = |write: &apiserver::ledger::WriteRecord| {
