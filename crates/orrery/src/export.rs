@@ -335,9 +335,13 @@ mod tests {
 
     #[test]
     fn the_readme_mentions_a_missing_private_key() {
-        let mentions_key =
-            |name| readme_of(&lesson(name)).contains("The Secret shop-tls has no private key");
-        assert!(mentions_key("ingress") && !mentions_key("self-heal"));
+        let secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: shop-tls}\n\
+                      stringData: {tls.key: placeholder}\n";
+        let without_key = Scenario::bare(Default::default(), 1, secret.into());
+        let note = "The Secret shop-tls has no private key";
+
+        assert!(readme_of(&without_key).contains(note));
+        assert!(!readme_of(&lesson("ingress")).contains(note));
     }
 
     #[test]

@@ -41,7 +41,7 @@ fn a_run_file_keeps_its_downloads() {
     let mut page = whole(Start::File(fixture!("download-run.txt").into()));
     check(&mut page, "kubectl get configmap berths -o jsonpath={.data.free}", "4");
     check(&mut page, "cat fares.txt", "Adults pay 3");
-    check(&mut page, "kubectl exec tides -- printenv PORT_NAME", "Dover");
+    check(&mut page, "kubectl exec tides -- printenv PORT_NAME 2>/dev/null", "Dover");
     assert_eq!(page.fetches, []);
 }
 
