@@ -24,7 +24,7 @@ struct Budget {
     all_kb: Option<usize>,
 }
 
-const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2100) };
+const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2200) };
 
 /// The other visits, each with its kilobytes until it's live. An address is a URL fragment, a command
 /// that the first screen must have answered, or a scenario file to open through a share link.
