@@ -191,7 +191,7 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   for (let i = 0; i < 120; i++) {
     await page.keyboard.press("Tab");
     const stop = await page.evaluate(focused);
-    if (!stop) break;
+    if (!stop || (stop.part === "header" && stops.at(-1)?.part === "timeline")) break;
     stops.push(stop);
   }
   assert.ok(stops.length > 20 && stops.length < 120, `${stops.length} stops`);
