@@ -7,6 +7,7 @@
 
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { hurry } from "./hurried-visit.js";
 import { EVICTION_US, SCENES, exploreScene } from "./scene-visit.js";
 import { VirtualWorker, bundle } from "./virtual-worker.js";
 import { FAST_MS, SLOW_MS, Visitor, WAIT_MS, subscription } from "./visitor.js";
@@ -53,6 +54,8 @@ const BENCH = { nodes: 100, pods: 1_000 };
 const BENCH_CLOCK_READ_MS = 200;
 /** The paces at which a scene is interrupted. */
 const SLOW_CLOCK_READS_MS = [4, SLOW_MS, 128];
+/** How many hurried visits the playground and a lesson get. About one in 50 drains a Pod during a request. */
+const HURRIED_PLAYGROUNDS = 150, HURRIED_LESSONS = 30;
 const EXAMPLES = new URL("../../content/examples/", import.meta.url);
 /** Every link waits for what these examples need. The code for the others downloads next. */
 const TYPICAL_EXAMPLES = ["cluster", "pod", "labels", "deployment", "service", "ingress", "configmap", "storage", "job", "application"];
@@ -78,10 +81,19 @@ function late(name) {
  * @param {object | string} start A `protocol::Start`.
  */
 function arrive(start, { clockReadMs = FAST_MS, hasSnapshot = false } = {}) {
-  const visitor = new Visitor(new VirtualWorker(script, hasSnapshot ? { late } : { late, texts }, clockReadMs));
-  instances.push(visitor.worker.exports.initSync({ module: hasSnapshot ? snapshotModule : coldModule }));
+  const visitor = startWorker(clockReadMs, hasSnapshot);
   visitor.open(start);
   visitor.wait();
+  return visitor;
+}
+
+/**
+ * @param {number} clockReadMs
+ * @param {boolean} hasSnapshot
+ */
+function startWorker(clockReadMs, hasSnapshot) {
+  const visitor = new Visitor(new VirtualWorker(script, hasSnapshot ? { late } : { late, texts }, clockReadMs));
+  instances.push(visitor.worker.exports.initSync({ module: hasSnapshot ? snapshotModule : coldModule }));
   return visitor;
 }
 
@@ -89,6 +101,24 @@ function arrive(start, { clockReadMs = FAST_MS, hasSnapshot = false } = {}) {
 function functionsCalled(callsMin = 1) {
   const calls = (/** @type {string} */ name) => instances.reduce((sum, exports) => sum + (exports[name].value >>> 0), 0);
   return counters.filter((name) => calls(name) >= callsMin).map((name) => Number(name.slice("called ".length)));
+}
+
+/**
+ * Adds hurried visits to the current profile, and returns all functions that it has called. That ends the profile, so that only one
+ * visit's memory is in use at a time.
+ * @param {object | string} start A `protocol::Start`.
+ * @param {string[]} lines
+ * @param {number} count
+ */
+function finishWithHurriedVisits(start, lines, count) {
+  const paces = [FAST_MS, ...SLOW_CLOCK_READS_MS];
+  const called = new Set(functionsCalled());
+  for (let seed = 0; seed < count; seed++) {
+    instances.length = 0;
+    hurry(startWorker(paces[seed % paces.length], start === "Default"), start, lines, seed);
+    for (const index of functionsCalled()) called.add(index);
+  }
+  return [...called].sort((left, right) => left - right);
 }
 
 /** @param {Visitor} visitor */
@@ -175,7 +205,8 @@ function profilePlayground() {
   for (const line of OFFERS) visitors[0].typeWithAutosave(line);
   useTour();
   useDefaultCluster();
-  return { keys: [""], start, all: functionsCalled(), hot: functionsCalled(HOT_CALLS_MIN) };
+  const hot = functionsCalled(HOT_CALLS_MIN);
+  return { keys: [""], start, all: finishWithHurriedVisits("Default", OFFERS, HURRIED_PLAYGROUNDS), hot };
 }
 
 /** @returns {Profile} */
@@ -195,7 +226,9 @@ function profileLessons() {
     }
     return functionsCalled();
   });
-  return { keys: ["lesson"], start, all: functionsCalled(), hot: functionsCalled(HOT_CALLS_MIN) };
+  const hot = functionsCalled(HOT_CALLS_MIN);
+  const all = finishWithHurriedVisits({ Share: `#${lesson}` }, ["kubectl get nodes"], HURRIED_LESSONS);
+  return { keys: ["lesson"], start, all, hot };
 }
 
 /** @returns {Profile} */

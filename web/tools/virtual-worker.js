@@ -12,6 +12,8 @@ export class VirtualWorker {
   viewFrames = [];
   /** @type {(message: any) => void} Called for each message, before a frame is acknowledged. */
   onMessage = () => {};
+  /** While the page is busy, the worker's messages wait, and no frame is acknowledged. */
+  isPageBusy = false;
 
   /** @type {any[]} The messages that haven't been handled yet. */
   #inbox = [];
@@ -109,7 +111,7 @@ export class VirtualWorker {
   }
 
   #handleMessages() {
-    while (this.#inbox.length > 0) {
+    while (this.#inbox.length > 0 && !this.isPageBusy) {
       const message = this.#inbox.shift();
       if (message.Crashed || message.Refused) throw new Error(message.Crashed?.message ?? message.Refused.reason);
 

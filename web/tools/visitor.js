@@ -7,7 +7,7 @@ export const WAIT_MS = 4_000;
 /** How often a visitor waits for something before that counts as a failure. */
 const TURNS_MAX = 2_000;
 const TURN_MS = 250;
-const NO_FILES = { editor: { tabs: [], front: "", drafts: [] }, folders: [], downloads: [], legacy_files: [] };
+const NO_FILES = { editor: { tabs: [], front: "", drafts: [] }, folders: [], downloads: [], legacy_files: [], legacy_folder: undefined };
 
 /** Sends commands to a worker, and answers its messages as the page does. */
 export class Visitor {
