@@ -133,6 +133,9 @@ test("turning a phone keeps the task in view", async (t) => {
   const page = await newPage(t, { viewport: PHONE });
   await page.route("**/embed/orrery.js", (route) => route.abort());
   await page.goto(`${await baseUrl()}guide/storage/`);
+  // The scroll event comes with the next frame. After the click, it would select the passage at the reading line.
+  await page.locator(".exercise .eyebrow").scrollIntoViewIfNeeded();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
   await page.locator(".exercise .eyebrow").click();
 
   for (const viewport of [{ width: PHONE.height, height: PHONE.width }, PHONE]) {
