@@ -60,8 +60,8 @@ pub const OPERATIONS: &[Operation] = &[
     ),
     fault(
         &["node/control-plane"],
-        Run("ssh $NAME sudo mv /etc/kubernetes/manifests/etcd.yaml /root/"),
-        Run("ssh $NAME sudo mv /root/etcd.yaml /etc/kubernetes/manifests/"),
+        Run("ssh $NAME sudo mv /etc/kubernetes/manifests/etcd.yaml /tmp/"),
+        Run("ssh $NAME sudo mv /tmp/etcd.yaml /etc/kubernetes/manifests/"),
     ),
     // The scheduler and the kubelet.
     fault(
@@ -127,7 +127,7 @@ fn outage(claim: &Claim<'_>) -> Check {
 
     let (reachable, total) = etcd::reachable(cluster);
     match claim.argument("cause") {
-        "stopped" => ensure(!cluster.is_api_server_listening(), "the API server runs"),
+        "stopped" => ensure(!cluster.api_server_state().is_listening(), "the API server runs"),
         "etcd" => ensure(cluster.is_etcd_stopped(), "etcd runs"),
         "quorum" => ensure(total > 0 && 2 * reachable <= total, "etcd has a quorum"),
         "partition" => ensure(kubelet::Node::of(claim)?.is_partitioned, "the node is connected"),

@@ -10,7 +10,7 @@ use crate::tests::oracle::claim::{Claim, Rule, ensure};
 
 pub const RULES: &[Rule] = &[
     ("summary-etcd-no-api-server", |claim| {
-        ensure(!claim.cluster.is_api_server_listening(), "the API server runs")
+        ensure(!claim.cluster.api_server_state().is_listening(), "the API server runs")
     }),
     ("summary-etcd-stopped", |claim| ensure(claim.cluster.is_etcd_stopped(), "etcd runs")),
     ("summary-etcd-no-write", |claim| {
