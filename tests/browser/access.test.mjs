@@ -187,11 +187,16 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   // The page starts with the focus in the terminal.
   await page.getByRole("button", { name: "Playground" }).focus();
   await page.keyboard.press("Shift+Tab");
+  await page.evaluate(() => {
+    const after = Object.assign(document.createElement("button"), { textContent: "After the page" });
+    document.body.append(after);
+  });
   const stops = [];
   for (let i = 0; i < 120; i++) {
     await page.keyboard.press("Tab");
     const stop = await page.evaluate(focused);
-    if (!stop || (stop.part === "header" && stops.at(-1)?.part === "timeline")) break;
+    // Browsers differ in where the focus goes at the end of a document, so a button after the page shows that nothing traps it.
+    if (stop.name === "After the page") break;
     stops.push(stop);
   }
   assert.ok(stops.length > 20 && stops.length < 120, `${stops.length} stops`);

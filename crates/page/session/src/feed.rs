@@ -446,7 +446,7 @@ pub fn infra(cluster: &Cluster) -> Infra {
     let replicas = |component| others.iter().filter(move |process| process.component == component);
     let runs = |component| replicas(component).map(|process| process.running).reduce(|a, b| a || b);
 
-    let is_server_running = cluster.is_api_server_listening();
+    let is_server_running = cluster.api_server_state().is_listening();
     let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", is_server_running)];
     let members = cluster.etcd_members();
     match members.is_empty() {

@@ -84,8 +84,8 @@ fn a_link_keeps_its_downloads_and_its_clone() {
     assert_eq!(student.run("kubectl get cm berths -o jsonpath={.data.free}", network), "4");
     assert_eq!(student.run("cat fares.txt", network), "Adults pay 3\n");
     assert_eq!(
-        student.run("kubectl exec tides -- printenv PORT_NAME 2>/dev/null", network),
-        "Dover\n"
+        student.run("kubectl exec tides -- printenv PORT_NAME", network),
+        "orrery: the image is unknown, and is assumed to have printenv.\nDover\n"
     );
     assert_eq!(network.count("berths") + network.count("fares"), 0);
 }

@@ -41,7 +41,8 @@ fn a_run_file_keeps_its_downloads() {
     let mut page = whole(Start::File(fixture!("download-run.txt").into()));
     check(&mut page, "kubectl get configmap berths -o jsonpath={.data.free}", "4");
     check(&mut page, "cat fares.txt", "Adults pay 3");
-    check(&mut page, "kubectl exec tides -- printenv PORT_NAME 2>/dev/null", "Dover");
+    let output = "orrery: the image is unknown, and is assumed to have printenv.\nDover";
+    check(&mut page, "kubectl exec tides -- printenv PORT_NAME", output);
     assert_eq!(page.fetches, []);
 }
 
