@@ -4,6 +4,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { randomStream } from "../../web/tools/random.js";
 import { replaceText } from "./editor-text.mjs";
 import { advanceUntil } from "./clock.mjs";
 import { storedRuns } from "./hands.mjs";
@@ -84,8 +85,7 @@ test("a draft that can't be stored gets a warning", async () => {
 });
 
 test("random edits, commands and reloads in two tabs of one run lose nothing", async () => {
-  let seed = Number(process.env.ORRERY_SEED ?? 1);
-  const random = (count) => (seed = (seed * 48_271) % 2_147_483_647) % count;
+  const random = randomStream(Number(process.env.ORRERY_SEED ?? 1));
 
   let lines = 0;
   const edit = async (tab) => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as nextTask } from "node:timers/promises";
+import { randomStream } from "../../web/tools/random.js";
 
 const SEEDS = process.env.ORRERY_FULL ? 2_000 : 50;
 const STEPS = 60;
@@ -184,8 +185,8 @@ test("a run counts as saved only while the database has all of it, and is stored
   t.mock.method(globalThis, "setTimeout", (run, delayMs) => delayMs < 10_000 && tab.timers.push(run));
 
   for (let seed = 1; seed <= SEEDS; seed++) {
-    let state = seed * 7_919;
-    const pick = (choices) => choices[(state = (state * 48_271) % 0x7fff_ffff) % choices.length];
+    const random = randomStream(seed * 7_919);
+    const pick = (choices) => choices[random(choices.length)];
     tab = new Tab();
     const user = new User(tab);
     await tab.load();

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
+import { randomStream } from "../../web/tools/random.js";
 import { advance, advanceUntil } from "./clock.mjs";
 import { autosaved, door, drop, myCluster, storedRun, storedRuns } from "./hands.mjs";
 import { alive, assertQuiet, baseUrl, close, newProfile, open, play, press, type, violations, waitForOutline } from "./harness.mjs";
@@ -269,8 +270,8 @@ function startStopwatch(page) {
 }
 
 test(`killing the tab at ${KILLS} random moments loses at most two seconds of work`, async (t) => {
-  let seed = Number(process.env.ORRERY_SEED ?? 1);
-  const random = () => (seed = (seed * 48_271) % 0x7fff_ffff) / 0x7fff_ffff;
+  const below = randomStream(Number(process.env.ORRERY_SEED ?? 1));
+  const random = () => below(1_000) / 1_000;
   const context = await newProfile({ reducedMotion: "reduce" });
   /** The marks that must have survived. */
   const due = [];

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
+import { randomStream } from "../../web/tools/random.js";
 import { advance } from "./clock.mjs";
 import { close, editorText, openTab, play, press } from "./harness.mjs";
 
@@ -112,12 +113,6 @@ class Editor {
   }
 }
 
-/** @param {number} seed */
-function randomFrom(seed) {
-  /** @param {number} bound */
-  return (bound) => (seed = (seed * 48_271) % 0x7fff_ffff) % bound;
-}
-
 /**
  * Returns what a key does to a plain string in which `from` to `to` is selected.
  * @param {string} text
@@ -209,7 +204,7 @@ for (const [keys, usesVim] of /** @type {const} */ ([["ordinary", false], ["Vim"
   });
 
   test(`with ${keys} keys, random edits around mistakes give the text of a plain string`, async () => {
-    const random = randomFrom(Number(process.env.ORRERY_SEED ?? 1));
+    const random = randomStream(Number(process.env.ORRERY_SEED ?? 1));
     const editor = await Editor.open(usesVim);
     const rounds = MISTAKES.length * (process.env.ORRERY_FULL ? 6 : 2);
 

@@ -5,6 +5,7 @@ import { Decompressor, decompress } from "../../web/loader/lzma.js";
 import { ModuleDecoder } from "../../web/loader/module-decoder.js";
 import { FUNCTION_END } from "../../web/loader/stream-format.js";
 import { fromStreams } from "../../web/loader/streams.js";
+import { randomStream } from "../../web/tools/random.js";
 import { toStreams } from "../../web/tools/to-streams.js";
 
 const TEXT = Array.from({ length: 160 }, (_, i) => `pod-${(i * i) % 23} ${i % 5 ? "Running" : "Pending"} node-${i % 3}\n`).join("");
@@ -56,8 +57,7 @@ test("padded and extreme numbers, and any alignment, survive the round trip", ()
 });
 
 test("unknown instructions and truncated modules survive the round trip", () => {
-  let seed = 1;
-  const random = (below) => (seed = (seed * 48271) % 2147483647) % below;
+  const random = randomStream(1);
   for (let round = 0; round < 2000; round++) {
     const whole = moduleWith(Array.from({ length: random(100) }, () => random(256)));
     for (const wasm of [whole, whole.slice(0, random(whole.length))]) assert.deepEqual(fromStreams(toStreams(wasm)), wasm);

@@ -7,7 +7,7 @@
 
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { hurry } from "./hurried-visit.js";
+import { visitWithRandomTiming } from "./random-timing.js";
 import { EVICTION_US, SCENES, exploreScene } from "./scene-visit.js";
 import { VirtualWorker, bundle } from "./virtual-worker.js";
 import { FAST_MS, SLOW_MS, Visitor, WAIT_MS, subscription } from "./visitor.js";
@@ -54,8 +54,8 @@ const BENCH = { nodes: 100, pods: 1_000 };
 const BENCH_CLOCK_READ_MS = 200;
 /** The paces at which a scene is interrupted. */
 const SLOW_CLOCK_READS_MS = [4, SLOW_MS, 128];
-/** How many hurried visits the playground and a lesson get. About one in 50 drains a Pod during a request. */
-const HURRIED_PLAYGROUNDS = 150, HURRIED_LESSONS = 30;
+/** How many visits with random timing the playground and a lesson get. About one in 50 drains a Pod during a request. */
+const RANDOM_PLAYGROUNDS = 150, RANDOM_LESSONS = 30;
 const EXAMPLES = new URL("../../content/examples/", import.meta.url);
 /** Every link waits for what these examples need. The code for the others downloads next. */
 const TYPICAL_EXAMPLES = ["cluster", "pod", "labels", "deployment", "service", "ingress", "configmap", "storage", "job", "application"];
@@ -104,18 +104,18 @@ function functionsCalled(callsMin = 1) {
 }
 
 /**
- * Adds hurried visits to the current profile, and returns all functions that it has called. That ends the profile, so that only one
+ * Adds visits with random timing to the current profile, and returns all functions that it has called. That ends the profile, so that only one
  * visit's memory is in use at a time.
  * @param {object | string} start A `protocol::Start`.
  * @param {string[]} lines
  * @param {number} count
  */
-function finishWithHurriedVisits(start, lines, count) {
+function finishWithRandomVisits(start, lines, count) {
   const paces = [FAST_MS, ...SLOW_CLOCK_READS_MS];
   const called = new Set(functionsCalled());
   for (let seed = 0; seed < count; seed++) {
     instances.length = 0;
-    hurry(startWorker(paces[seed % paces.length], start === "Default"), start, lines, seed);
+    visitWithRandomTiming(startWorker(paces[seed % paces.length], start === "Default"), start, lines, seed);
     for (const index of functionsCalled()) called.add(index);
   }
   return [...called].sort((left, right) => left - right);
@@ -206,7 +206,7 @@ function profilePlayground() {
   useTour();
   useDefaultCluster();
   const hot = functionsCalled(HOT_CALLS_MIN);
-  return { keys: [""], start, all: finishWithHurriedVisits("Default", OFFERS, HURRIED_PLAYGROUNDS), hot };
+  return { keys: [""], start, all: finishWithRandomVisits("Default", OFFERS, RANDOM_PLAYGROUNDS), hot };
 }
 
 /** @returns {Profile} */
@@ -227,7 +227,7 @@ function profileLessons() {
     return functionsCalled();
   });
   const hot = functionsCalled(HOT_CALLS_MIN);
-  const all = finishWithHurriedVisits({ Share: `#${lesson}` }, ["kubectl get nodes"], HURRIED_LESSONS);
+  const all = finishWithRandomVisits({ Share: `#${lesson}` }, ["kubectl get nodes"], RANDOM_LESSONS);
   return { keys: ["lesson"], start, all, hot };
 }
 

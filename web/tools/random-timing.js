@@ -2,22 +2,12 @@
 // Plays a visit whose messages reach the worker at seeded random moments, as they do on a busy device. Some of the worker's code runs only
 // if a save comes before the page has chosen a diagram, or if a command ends a Pod that is answering a request.
 
+import { randomStream } from "./random.js";
+
 /** The pauses between two messages of the page. */
 const PAUSES_MS = [0, 0, 1, 10, 50, 150, 400, 1_000];
 /** The most saves between two commands. */
 const SAVES_MAX = 4;
-
-/**
- * Returns a function that gives the next number below a limit. This is Lehmer's generator.
- * @param {number} seed
- */
-function randomStream(seed) {
-  let state = (seed + 1) * 7_919;
-  return (/** @type {number} */ limit) => {
-    state = (state * 48_271) % 0x7fff_ffff;
-    return state % limit;
-  };
-}
 
 /**
  * Opens a cluster and enters commands, without waiting for either.
@@ -26,9 +16,9 @@ function randomStream(seed) {
  * @param {string[]} lines
  * @param {number} seed
  */
-export function hurry(visitor, start, lines, seed) {
+export function visitWithRandomTiming(visitor, start, lines, seed) {
   const { worker } = visitor;
-  const below = randomStream(seed);
+  const below = randomStream((seed + 1) * 7_919);
   const sendAndPause = (/** @type {object} */ command) => {
     worker.isPageBusy = below(2) === 0;
     worker.send(command);
