@@ -67,6 +67,7 @@ pub use evidence::EvidenceRecord;
 pub use failures::{FailedCommand, FailedRequest};
 pub use faults::{ComponentKind, Fault};
 pub use kubectl::report;
+pub use outages::ApiServerState;
 pub use outcomes::CommandOutcome;
 pub use platform::{Platform, Preset};
 pub use process::{Body, Pid, Process};

@@ -11,11 +11,29 @@ use crate::faults::is_member;
 use crate::quorum::timed_out;
 use crate::{Body, Cluster, ComponentKind, Fault, Process};
 
+/// What the API server's clients get from it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ApiServerState {
+    /// It handles requests, although those can still wait for a quorum of etcd members.
+    Serving,
+    /// Its container runs and accepts connections, but every request times out because etcd has stopped.
+    WithoutEtcd,
+    /// Connections are refused.
+    Stopped,
+}
+
+impl ApiServerState {
+    /// Returns whether the API server accepts connections, even if it can't serve their requests.
+    pub fn is_listening(self) -> bool {
+        self != ApiServerState::Stopped
+    }
+}
+
 impl Cluster {
     /// Returns whether a component works on any host. Any etcd member stands for their quorum.
     pub fn is_working(&self, component: ComponentKind) -> bool {
         match component {
-            ComponentKind::ApiServer => self.is_api_server_listening(),
+            ComponentKind::ApiServer => self.api_server_state().is_listening(),
             ComponentKind::Etcd(_) => self.store_answers() && !self.is_etcd_stopped(),
             _ => self.processes.replicas(component, "").any(|pid| self.processes[pid].running),
         }
@@ -26,21 +44,25 @@ impl Cluster {
         !self.server_running && self.etcd_data.is_closed() && self.static_pod_kubelet().is_some()
     }
 
-    /// Returns whether the API server's container runs, but serves nothing because etcd has stopped.
-    pub fn api_server_lacks_etcd(&self) -> bool {
-        self.is_etcd_stopped()
-            && self.has_power(self.control_plane())
-            && self.static_pod_serves(ComponentKind::ApiServer.as_str())
-    }
+    /// Returns what the API server's clients get from it.
+    pub fn api_server_state(&self) -> ApiServerState {
+        if self.server_running {
+            return ApiServerState::Serving;
+        }
 
-    /// Returns whether the API server accepts connections, even if it can't serve their requests.
-    pub fn is_api_server_listening(&self) -> bool {
-        self.server_running || self.api_server_lacks_etcd()
+        let lacks_only_etcd = self.is_etcd_stopped()
+            && self.has_power(self.control_plane())
+            && self.static_pod_serves(ComponentKind::ApiServer.as_str());
+        if lacks_only_etcd { ApiServerState::WithoutEtcd } else { ApiServerState::Stopped }
     }
 
     /// Returns the response to every request while the API server serves none.
-    pub(crate) fn unserved(&self) -> Response {
-        if self.api_server_lacks_etcd() { timed_out() } else { refused() }
+    pub(crate) fn outage_response(&self) -> Option<Response> {
+        match self.api_server_state() {
+            ApiServerState::Serving => None,
+            ApiServerState::WithoutEtcd => Some(timed_out()),
+            ApiServerState::Stopped => Some(refused()),
+        }
     }
 
     /// Returns whether a fault can be what stops a component.

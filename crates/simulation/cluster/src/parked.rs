@@ -16,7 +16,7 @@ use terminal::workstation;
 use crate::process::Pid;
 use crate::traffic::{Client, ExchangeId, Side};
 use crate::webhooks::Admission;
-use crate::{Cluster, StreamId};
+use crate::{ApiServerState, Cluster, StreamId};
 
 /// The API server's time limit for a write, which all its webhooks share.
 const WRITE_TIMEOUT: Duration = Duration::secs(34);
@@ -86,7 +86,7 @@ impl ParkedRequests {
         }
     }
 
-    /// Removes the result of a parked request, if it has ended.
+    /// Removes the result of a parked request, if it has ended. A request that was dropped with its cluster is refused.
     pub fn take_result(&mut self, id: ParkedId) -> Option<ParkedResult> {
         let has_ended = !self.waiting.contains_key(&id);
         has_ended.then(|| self.results.remove(&id).unwrap_or_else(|| Err(crate::edge::refused())))
@@ -132,10 +132,11 @@ impl Cluster {
         let Some(mut parked) = self.parked.waiting.remove(&id) else { return };
         self.finish_webhook_call(&mut parked.admission, number, trace);
 
-        if !self.server_running {
+        let server = self.api_server_state();
+        if server == ApiServerState::Stopped {
             let status = failure(503, "ServiceUnavailable", "connect: connection refused");
             self.fail_parked(&parked, status);
-        } else if self.now > parked.deadline {
+        } else if server == ApiServerState::WithoutEtcd || self.now > parked.deadline {
             let message = "Timeout: request did not complete within requested timeout - context deadline exceeded";
             self.fail_parked(&parked, failure(504, "Timeout", message));
         } else if self.resubmit(&mut parked).is_none() {

@@ -120,8 +120,8 @@ impl Cluster {
     /// Handles an external HTTP request. Returns `Err` with a handle if the request has to wait for
     /// etcd or guest code.
     pub fn ask_http(&mut self, mut request: HttpRequest) -> Result<HttpAnswer, Later> {
-        if !self.server_running {
-            return Ok(HttpAnswer::Response(self.unserved()));
+        if let Some(response) = self.outage_response() {
+            return Ok(HttpAnswer::Response(response));
         }
         let is_read = matches!(request.method.as_str(), "GET" | "HEAD");
         if !is_read {
@@ -141,8 +141,8 @@ impl Cluster {
     /// Polls a waiting request. Returns `Err` with the handle if it is still waiting.
     pub fn answer_later(&mut self, later: Later) -> Result<HttpAnswer, Later> {
         match later.0 {
-            Pending::Read { .. } if !self.server_running => {
-                Ok(HttpAnswer::Response(self.unserved()))
+            Pending::Read { .. } if let Some(response) = self.outage_response() => {
+                Ok(HttpAnswer::Response(response))
             }
             Pending::Write(number) => {
                 let answers = self.quorum.as_mut().map(|quorum| &mut quorum.answers);
@@ -271,7 +271,7 @@ impl Cluster {
         etcd_result: Result<(), NoAnswer>,
     ) -> Result<Response, ParkedId> {
         Ok(match etcd_result {
-            Ok(()) if !self.server_running => self.unserved(),
+            Ok(()) if let Some(response) = self.outage_response() => response,
             Ok(()) => {
                 let answer = self.http_now(request)?;
                 self.pump();

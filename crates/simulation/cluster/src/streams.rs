@@ -186,8 +186,8 @@ impl Cluster {
 
     /// Opens a stream without logging it, or parks the request if it waits for guest code.
     pub(crate) fn begin_stream(&mut self, request: &HttpRequest) -> Result<ParkedResult, ParkedId> {
-        if !self.server_running {
-            return Ok(Err(self.unserved()));
+        if let Some(response) = self.outage_response() {
+            return Ok(Err(response));
         }
         if let Some(response) = self.refused_by_store(request) {
             return Ok(Err(response));

@@ -584,7 +584,7 @@ fn of_plain_error(response: &Response) -> Failure {
         GATEWAY_TIMEOUT => (
             "Timeout",
             "the server was unable to return a response in the time allotted, but may still be \
-             processing requests"
+             processing the request"
                 .into(),
         ),
         _ => (

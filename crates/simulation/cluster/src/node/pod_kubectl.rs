@@ -189,11 +189,12 @@ impl Connection<'_> {
         path: &str,
         headers: Headers<'_>,
     ) -> Result<HttpRequest, Response> {
-        let is_up = self.cluster.is_api_server_listening() && self.client.unreachable.is_none();
+        let is_up =
+            self.cluster.api_server_state().is_listening() && self.client.unreachable.is_none();
         let token =
             self.client.credential("token").filter(|_| is_up).ok_or_else(Response::default)?;
-        if self.cluster.api_server_lacks_etcd() {
-            return Err(kubectl_response(self.cluster.unserved()));
+        if let Some(response) = self.cluster.outage_response() {
+            return Err(kubectl_response(response));
         }
 
         let request = with_kubectl_headers(HttpRequest::new(method, path), headers);

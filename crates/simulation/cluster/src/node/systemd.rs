@@ -15,7 +15,7 @@ use super::journal::Journal;
 use super::kubelet_config::{self, StartError};
 use crate::component_logs::OWN_SOURCE;
 use crate::engine::Event;
-use crate::{Cluster, Pid};
+use crate::{ApiServerState, Cluster, Pid};
 
 /// The unit's `RestartSec`.
 const RESTART: Duration = Duration::secs(10);
@@ -251,7 +251,7 @@ impl Cluster {
             errors.push(("kubelet_node_status.go:106", message));
         } else if !self.server_running {
             let address = SERVER.trim_start_matches("https://");
-            let error = if self.api_server_lacks_etcd() {
+            let error = if self.api_server_state() == ApiServerState::WithoutEtcd {
                 "context deadline exceeded".to_owned()
             } else {
                 format!("dial tcp {address}: connect: connection refused")

@@ -16,7 +16,7 @@ use super::clients::Client;
 use super::exchanges::{ExchangeId, Server, Side};
 use crate::engine::Event;
 use crate::parked::Recipient;
-use crate::{Cluster, HttpAnswer, HttpWatch};
+use crate::{ApiServerState, Cluster, HttpAnswer, HttpWatch};
 
 /// The API server's processing time per request.
 const API_WORK: Duration = Duration::millis(2);
@@ -48,7 +48,7 @@ impl Cluster {
     ) -> Poll<()> {
         let body = request.body.as_bytes();
         self.secret_values.writes.add_request(&request.method, &request.path, body);
-        if !self.is_api_server_listening() {
+        if !self.api_server_state().is_listening() {
             journey.unanswered();
             return Poll::Ready(());
         }
@@ -57,7 +57,7 @@ impl Cluster {
             journey.answered(API_WORK, HttpResponse::new(400, text));
             return Poll::Ready(());
         }
-        if self.api_server_lacks_etcd() {
+        if self.api_server_state() == ApiServerState::WithoutEtcd {
             journey.answered(API_WORK, without_etcd(request));
             return Poll::Ready(());
         }

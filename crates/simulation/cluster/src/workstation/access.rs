@@ -30,7 +30,7 @@ use crate::engine::Event;
 use crate::parked::{self, Recipient};
 use crate::quorum::{Waits, no_answer};
 use crate::traffic::Client;
-use crate::{Cluster, ComponentKind, Pid, boot, local_engine, refused_late};
+use crate::{ApiServerState, Cluster, ComponentKind, Pid, boot, local_engine, refused_late};
 
 /// Stands for the terminal where a socket or a call names a node's kubelet.
 pub(crate) const TERMINAL_PID: Pid = Pid::MAX - 1;
@@ -94,13 +94,17 @@ impl ClusterAccess for Cluster {
     }
 }
 
+/// The `Warning` header that explains a timeout to the terminal's user.
+const WITHOUT_ETCD_WARNING: &str = "299 - \"The API server can't reach etcd. The simulator reports that \
+    at once. A real API server fails only after a long wait, and later crashes.\"";
+
 impl ApiAccess for Cluster {
     fn is_api_server_running(&self) -> bool {
-        self.is_api_server_listening()
+        self.api_server_state().is_listening()
     }
 
     fn is_api_server_without_etcd(&self) -> bool {
-        self.api_server_lacks_etcd()
+        self.api_server_state() == ApiServerState::WithoutEtcd
     }
 
     fn api_server_address(&self) -> &'static str {
@@ -125,6 +129,11 @@ impl ApiAccess for Cluster {
     }
 
     fn send_api_request(&mut self, request: &ApiRequest<'_>) -> Result<Response, ParkedId> {
+        if self.api_server_state() == ApiServerState::WithoutEtcd {
+            let mut response = kubectl_response(crate::quorum::timed_out());
+            response.headers.push(("warning".into(), WITHOUT_ETCD_WARNING.into()));
+            return Ok(response);
+        }
         send_for_kubectl(self, &http_request(request))
     }
 

@@ -141,7 +141,7 @@ fn disagreements(
     }
     if node == NODES[0] {
         let has_etcd = seen.pid_of("etcd").is_some();
-        let is_server_running = cluster.is_api_server_listening();
+        let is_server_running = cluster.api_server_state().is_listening();
         expect("etcd's process", has_etcd == cluster.is_working(ComponentKind::Etcd(1)));
         expect(
             "API server's process",

@@ -31,7 +31,7 @@ pub fn components(scan: &mut Scan<'_>) {
     if cluster.is_etcd_stopped() {
         component(scan, "etcd", "", stopped, t!("problem-etcd-stopped"));
     }
-    if !cluster.is_api_server_listening() {
+    if !cluster.api_server_state().is_listening() {
         component(scan, "kube-apiserver", "", stopped, t!("problem-api-server"));
     }
 

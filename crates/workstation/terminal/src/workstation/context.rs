@@ -144,16 +144,8 @@ impl Journaled for KubectlContext<'_, '_> {
     }
 }
 
-/// kubectl's error while the API server can't reach etcd.
-const WITHOUT_ETCD: &str = "Error from server (Timeout): the server was unable to return a response in \
-    the time allotted, but may still be processing the request\n\
-    # The API server can't reach etcd. A real one fails only after a long wait, and later crashes.\n";
-
 impl kubectl::Server for KubectlContext<'_, '_> {
     fn http(&mut self, method: &str, path: &str, headers: Headers<'_>, body: &[u8]) -> Response {
-        if self.cluster.is_api_server_without_etcd() {
-            return Response { body: WITHOUT_ETCD.into(), ..Response::default() };
-        }
         if !self.cluster.is_api_server_running() {
             return Response::default();
         }

@@ -33,7 +33,7 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     items.extend(raft.iter().flat_map(Raft::items));
 
     let mut api_server = plain(API_SERVER, Kind::ApiServer, "kube-apiserver");
-    if !is_served && !inside.cluster.is_api_server_listening() {
+    if !is_served && !inside.cluster.api_server_state().is_listening() {
         api_server.state = state(StatusIcon::Off, t!("etcd-unplugged"));
     }
     items.push(api_server);

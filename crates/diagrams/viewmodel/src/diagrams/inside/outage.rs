@@ -1,5 +1,6 @@
 //! Says when a running component has lost the API server, so that its knowledge is no longer current.
 
+use cluster::ApiServerState;
 use i18n::t;
 use protocol::{Answer, Kind, StatusIcon, View};
 
@@ -23,13 +24,11 @@ pub enum Outage {
 impl Outage {
     /// Returns what keeps the API server from serving any client.
     pub fn of_cluster(inside: &Inside<'_>) -> Option<Outage> {
-        if inside.cluster.api_server_lacks_etcd() {
-            return Some(Outage::NoEtcd);
+        match inside.cluster.api_server_state() {
+            ApiServerState::Stopped => Some(Outage::Stopped),
+            ApiServerState::WithoutEtcd => Some(Outage::NoEtcd),
+            ApiServerState::Serving => (!has_quorum(inside.cluster)).then_some(Outage::NoQuorum),
         }
-        if !inside.cluster.server_running() {
-            return Some(Outage::Stopped);
-        }
-        (!has_quorum(inside.cluster)).then_some(Outage::NoQuorum)
     }
 
     /// Returns what keeps the API server from serving a node.
