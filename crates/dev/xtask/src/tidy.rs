@@ -2,6 +2,7 @@
 
 mod files;
 mod layers;
+mod modules;
 mod predicates;
 mod sources;
 mod version;
@@ -42,6 +43,7 @@ pub fn check(paths: Option<Vec<String>>) -> Result<()> {
         if path.ends_with(".rs") {
             problems.extend(sources::check(&path, &text));
             problems.extend(predicates::check(&path, &text));
+            problems.extend(modules::check(&path, &text));
         }
     }
     problems.sort();

@@ -7,6 +7,7 @@
 
 mod client;
 mod error_page;
+mod requests;
 #[cfg(test)]
 mod tests;
 mod url;
@@ -23,10 +24,11 @@ use network::{HttpResponse, Trace};
 use protocol::{BrowserCommand, Key, Message, UserAction, WebPage};
 use viewmodel::{Source as _, key_of};
 
-use crate::Host;
-use crate::host::{CommandContext, sender};
-use crate::source::ClusterSource;
+use crate::observe::source::ClusterSource;
+use crate::outbox::Outbox;
+use crate::run::Run;
 use client::Route;
+pub(crate) use requests::{RecentRequests, SentRequest, sender};
 use url::Url;
 
 /// The maximum number of redirects followed.
@@ -50,58 +52,6 @@ pub struct Browser {
     loaded: Option<(Instant, u64)>,
     /// The logged request that opened the URL. One that was opened in the past has none.
     request: Option<Entry>,
-}
-
-impl Host {
-    /// Handles a command from the Browser tab.
-    pub(crate) fn browse(&mut self, command: BrowserCommand) {
-        let Some(run) = &mut self.run else { return };
-        let moment = (run.cluster.now(), run.cluster.trace_hash());
-        let is_live = run.copy_ends().is_none() && !run.is_fast_forwarding();
-        let is_real = is_live && matches!(command, BrowserCommand::Open(_));
-
-        match command {
-            BrowserCommand::Open(text) => {
-                self.state.browser.navigations += 1;
-                self.state.browser.request = None;
-                self.state.browser.url = Url::parse(&text, self.state.browser.url.as_ref());
-                if self.state.browser.url.is_none() {
-                    let page = WebPage {
-                        url: text.chars().take(url::CHARS_MAX).collect(),
-                        navigations: self.state.browser.navigations,
-                        status: t!("browser-invalid-url").into(),
-                        cause: t!("browser-invalid-url-cause").into(),
-                        ..WebPage::default()
-                    };
-                    return self.out.push(Message::WebPage(Box::new(page)));
-                }
-            }
-            BrowserCommand::Client(client) => self.state.browser.client = client,
-            BrowserCommand::Refresh if self.state.browser.url.is_none() => {
-                return self.out.push(Message::SuggestedUrl(suggested_url(&run.cluster)));
-            }
-            BrowserCommand::Refresh if self.state.browser.loaded == Some(moment) => return,
-            BrowserCommand::Refresh => {}
-        }
-
-        if is_real {
-            run.decisions.release(&mut run.views);
-            // Run simulator events with the same timestamp first, as a replay of the log will.
-            run.cluster.run_until(run.cluster.now());
-            self.state.timer_lookahead = None;
-        }
-
-        let mut browser = std::mem::take(&mut self.state.browser);
-        browser.loaded = Some(moment);
-        let page = self.context().and_then(|mut context| browser.load(&mut context, is_real));
-        self.out.extend(page.map(|page| Message::WebPage(Box::new(page))));
-        self.state.browser = browser;
-        if is_real {
-            let request = self.run.as_ref().and_then(|run| last_request(&run.cluster));
-            self.state.browser.request = request.cloned();
-            self.request_refresh();
-        }
-    }
 }
 
 /// Returns the last request from the page in a cluster's log.
@@ -138,6 +88,62 @@ fn suggested_url(cluster: &Cluster) -> Option<String> {
 }
 
 impl Browser {
+    /// Handles a command from the Browser tab. Returns whether it has sent a real request.
+    pub fn handle(
+        &mut self,
+        command: BrowserCommand,
+        run: &mut Run,
+        requests: &mut RecentRequests,
+        out: &mut Outbox,
+    ) -> bool {
+        let moment = (run.now(), run.cluster().trace_hash());
+        let is_live = run.is_live() && !run.is_fast_forwarding();
+        let is_real = is_live && matches!(command, BrowserCommand::Open(_));
+
+        match command {
+            BrowserCommand::Open(text) => {
+                self.navigations += 1;
+                self.request = None;
+                self.url = Url::parse(&text, self.url.as_ref());
+                if self.url.is_none() {
+                    out.push(Message::WebPage(Box::new(self.invalid_url_page(&text))));
+                    return false;
+                }
+            }
+            BrowserCommand::Client(client) => self.client = client,
+            BrowserCommand::Refresh if self.url.is_none() => {
+                out.push(Message::SuggestedUrl(suggested_url(run.cluster())));
+                return false;
+            }
+            BrowserCommand::Refresh if self.loaded == Some(moment) => return false,
+            BrowserCommand::Refresh => {}
+        }
+
+        if is_real {
+            run.release_decision();
+            run.finish_instant();
+        }
+        self.loaded = Some(moment);
+        if let Some(page) = self.load(is_real, run, requests, out) {
+            out.push(Message::WebPage(Box::new(page)));
+        }
+        if is_real {
+            self.request = last_request(run.cluster()).cloned();
+            out.request_refresh();
+        }
+        is_real
+    }
+
+    fn invalid_url_page(&self, text: &str) -> WebPage {
+        WebPage {
+            url: text.chars().take(url::CHARS_MAX).collect(),
+            navigations: self.navigations,
+            status: t!("browser-invalid-url").into(),
+            cause: t!("browser-invalid-url-cause").into(),
+            ..WebPage::default()
+        }
+    }
+
     /// Returns the tab as the log's last request left it, for a run that has just been replayed.
     pub(crate) fn after_replay(cluster: &Cluster) -> Browser {
         let request = last_request(cluster);
@@ -174,16 +180,23 @@ impl Browser {
     }
 
     /// Requests the current URL, following redirects. Returns `None` if there is no URL.
-    fn load(&mut self, context: &mut CommandContext<'_>, is_real: bool) -> Option<WebPage> {
+    fn load(
+        &mut self,
+        is_real: bool,
+        run: &mut Run,
+        requests: &mut RecentRequests,
+        out: &mut Outbox,
+    ) -> Option<WebPage> {
         let mut url = self.url.clone()?;
         self.loads = self.loads.wrapping_add(1);
 
         let mut visited = Vec::new();
         let (route, sent, unfollowed) = loop {
-            let route = client::route(&context.run.cluster, &self.client, &url);
-            let sent = match is_real {
-                true => context.request(route.from.clone(), route.url.to_string()),
-                false => context.preview(&route.from, &route.url.to_string(), self.loads),
+            let route = client::route(run.cluster(), &self.client, &url);
+            let sent = if is_real {
+                requests.send(route.from.clone(), route.url.to_string(), run, out)
+            } else {
+                requests.preview(&route.from, &route.url.to_string(), self.loads, run)
             };
             let response = sent.as_ref().and_then(|(_, trace)| trace.http());
             let moved = response.filter(|response| (300..400).contains(&response.status));
@@ -195,7 +208,7 @@ impl Browser {
             }
         };
 
-        let cluster = &context.run.cluster;
+        let cluster = run.cluster();
         let mut page = WebPage {
             navigations: self.navigations,
             client: client::label(&route.from),
@@ -206,7 +219,7 @@ impl Browser {
             Some((id, trace)) => {
                 page.request = Some(*id);
                 describe(&mut page, trace);
-                (page.cause, page.about) = error_page::of(context.run, &route, trace);
+                (page.cause, page.about) = error_page::of(run, &route, trace);
                 if let Some(response) = trace.http() {
                     show(&mut page, response, cluster, &route);
                 }

@@ -8,28 +8,26 @@ mod assignments;
 #[cfg(test)]
 mod class_tests;
 mod commands;
-mod examples;
 mod folders;
 mod links;
 #[cfg(test)]
-mod mock;
+mod testing;
 #[cfg(test)]
 mod tests;
 
 use std::collections::VecDeque;
 
 use base::{BTreeMap, Str, Url};
-use cluster::download::{DownloadError, Listing, Request, Resolver, Resource, Unresolved};
+use cluster::download::{DownloadError, Listing, Request, Resolver, Unresolved};
 use grading::Unavailable;
 use i18n::t;
-use protocol::{Command, FetchRequest, FetchResult, Message, Start, TerminalCommand};
+use protocol::{FetchRequest, FetchResult, Message, Start};
 
-use crate::Host;
+use crate::observe::printed;
+use crate::outbox::Outbox;
 use crate::run::Run;
-use crate::workspace::Workspace;
-use commands::PreparedCommand;
-pub(crate) use examples::log_examples;
-pub(crate) use folders::{class_address, opened_course};
+use crate::workspace::{Workspace, examples};
+pub(crate) use folders::{DownloadedFolder, class_address, opened_course};
 pub(crate) use links::without_repositories;
 
 /// The most requests at a time. The time limit of a request that a browser queues would run out.
@@ -51,6 +49,17 @@ enum Opening {
     Folder(Box<folders::OpeningFolder>),
     Link(Box<links::OpeningLink>),
     /// A [`Start::Student`].
+    Assignment {
+        lesson: String,
+        name: String,
+    },
+}
+
+/// A run whose downloads have all arrived.
+pub(crate) enum ReadyRun {
+    Folder(Box<DownloadedFolder>),
+    /// A link or a run file that has all its downloads in its log.
+    Link(String),
     Assignment(Start),
 }
 
@@ -67,7 +76,7 @@ struct Client {
 
 impl Client {
     /// Returns a [`Resource`], or `None` while it waits for the page.
-    fn fetch(&mut self, name: &str, out: &mut Vec<Message>) -> Option<Result<Str, DownloadError>> {
+    fn fetch(&mut self, name: &str, out: &mut Outbox) -> Option<Result<Str, DownloadError>> {
         self.fetch_in_course(name, None, out)
     }
 
@@ -76,7 +85,7 @@ impl Client {
         &mut self,
         name: &str,
         course: Option<&Listing>,
-        out: &mut Vec<Message>,
+        out: &mut Outbox,
     ) -> Option<Result<Str, DownloadError>> {
         if let Some(text) = examples::manifest(name) {
             return Some(Ok(text));
@@ -128,28 +137,81 @@ impl Client {
 }
 
 impl Downloads {
-    fn cancel_opening(&mut self, out: &mut Vec<Message>) {
-        // The page expects an answer to each boot.
-        if let Some(Opening::Link(_) | Opening::Assignment(_)) = self.opening.take() {
-            out.push(Message::Refused { reason: t!("download-canceled").into() });
-        }
+    pub fn enable(&mut self) {
+        self.is_enabled = true;
     }
 
-    /// Drops what waits for downloads, because another cluster boots.
-    pub(crate) fn abandon(&mut self, out: &mut Vec<Message>) {
+    /// Takes the page's answer to a request. Returns false if there was no such request.
+    pub fn receive(&mut self, result: FetchResult) -> bool {
+        self.client.receive(result)
+    }
+
+    /// Gives whatever the user asks for next a request of its own, even to a host that has just failed.
+    pub fn forget_refusal(&mut self) {
+        self.client.refusal = None;
+    }
+
+    /// Starts downloading what `start` leaves out. Returns false if it can boot as it is.
+    pub fn begin_start(&mut self, start: &Start, out: &mut Outbox) -> bool {
         self.cancel_opening(out);
-        for command in self.commands.drain(..) {
-            out.push(crate::terminal::ended(command.id));
+        let opening = match start {
+            Start::Student { lesson, name } => {
+                Opening::Assignment { lesson: lesson.clone(), name: name.clone() }
+            }
+            _ if self.is_enabled
+                && let Some(link) = links::OpeningLink::of(start) =>
+            {
+                Opening::Link(Box::new(link))
+            }
+            _ => return false,
+        };
+        self.begin_opening(opening, out);
+        true
+    }
+
+    /// Starts downloading the folder at an address. The current cluster runs until that succeeds.
+    pub fn begin_folder(&mut self, address: &str, out: &mut Outbox) {
+        let url = address.split('?').next().unwrap_or_default();
+        out.notice(t!("download-opening", url));
+        self.begin_opening(Opening::Folder(Box::new(folders::OpeningFolder::new(address))), out);
+    }
+
+    fn begin_opening(&mut self, opening: Opening, out: &mut Outbox) {
+        self.cancel_opening(out);
+        self.client.resolver.expire();
+        self.opening = Some(opening);
+    }
+
+    /// Returns the run that waits for downloads, once it has them. The error is a message for the user.
+    pub fn advance_opening(&mut self, out: &mut Outbox) -> Result<Option<ReadyRun>, String> {
+        let Some(mut opening) = self.opening.take() else { return Ok(None) };
+        let mut fetch = |name: &str| self.client.fetch(name, out);
+        let ready = match &mut opening {
+            Opening::Folder(folder) => {
+                folder.advance(&mut fetch)?.map(Box::new).map(ReadyRun::Folder)
+            }
+            Opening::Link(link) => link.advance(&mut fetch)?.map(ReadyRun::Link),
+            Opening::Assignment { lesson, name } => match self.assignment(lesson, out) {
+                Ok(_) => Some(ReadyRun::Assignment(Start::Student {
+                    lesson: lesson.clone(),
+                    name: name.clone(),
+                })),
+                Err(Unavailable::Pending) => None,
+                Err(Unavailable::Failed(reason)) => return Err(reason),
+            },
+        };
+
+        if ready.is_none() {
+            self.opening = Some(opening);
         }
+        Ok(ready)
     }
 
     /// Requests the files that the workspace wants. Returns whether one of them has arrived or failed.
-    fn fetch_files(
-        &mut self,
-        workspace: &mut Workspace,
-        run: &Run,
-        out: &mut Vec<Message>,
-    ) -> bool {
+    pub fn fetch_files(&mut self, workspace: &mut Workspace, run: &Run, out: &mut Outbox) -> bool {
+        if !workspace.wants_files() {
+            return false;
+        }
         if workspace.take_retry() {
             self.client.resolver.expire();
         }
@@ -164,128 +226,24 @@ impl Downloads {
         if !workspace.wants_files() {
             out.extend(workspace.take_unstored_files());
         }
-        has_changed
-    }
-}
-
-impl Host {
-    /// Lets the host send [`Message::Fetch`], which its owner must answer.
-    pub fn with_downloads(mut self) -> Host {
-        self.downloads.is_enabled = true;
-        self
-    }
-
-    /// Continues whatever waits for a request.
-    #[inline(never)]
-    pub(crate) fn receive_download(&mut self, result: FetchResult, wall: f64) {
-        if !self.downloads.client.receive(result) {
-            return;
-        }
-
-        self.fetch_wanted_files();
-        self.advance_opening(wall);
-        self.advance_held_commands(wall);
-        self.classroom.retry_waiting(self.run.as_mut(), &mut self.downloads, &mut self.out);
-
-        // Whatever the user asks for next gets a request of its own.
-        self.downloads.client.refusal = None;
-    }
-
-    /// Boots a cluster for the page, after downloading what its link leaves out.
-    pub(crate) fn open_start(&mut self, start: &Start, wall: f64) {
-        self.downloads.cancel_opening(&mut self.out);
-        if matches!(start, Start::Student { .. }) {
-            return self.begin_opening(Opening::Assignment(start.clone()), wall);
-        }
-        match links::OpeningLink::of(start).filter(|_| self.downloads.is_enabled) {
-            Some(link) => self.begin_opening(Opening::Link(Box::new(link)), wall),
-            None => self.boot(start, wall),
-        }
-    }
-
-    fn begin_opening(&mut self, opening: Opening, wall: f64) {
-        self.downloads.cancel_opening(&mut self.out);
-        self.downloads.client.resolver.expire();
-        self.downloads.opening = Some(opening);
-        self.advance_opening(wall);
-    }
-
-    fn advance_opening(&mut self, wall: f64) {
-        let result = match self.downloads.opening.take() {
-            Some(Opening::Folder(folder)) => self.advance_folder(*folder, wall),
-            Some(Opening::Link(link)) => self.advance_link(link, wall),
-            Some(Opening::Assignment(start)) => self.advance_assignment(start, wall),
-            None => Ok(()),
-        };
-
-        if let Err(reason) = result {
-            self.out.push(Message::Refused { reason });
-            if self.run.is_none() {
-                self.boot(&Start::Default, wall);
-            }
-        }
-    }
-
-    /// Downloads the files that the editor or a tutorial has asked for. Returns whether one of them
-    /// has arrived or failed.
-    pub(crate) fn fetch_wanted_files(&mut self) -> bool {
-        let Some(run) = self.run.as_ref().filter(|_| self.state.workspace.wants_files()) else {
-            return false;
-        };
-
-        let has_changed = self.downloads.fetch_files(&mut self.state.workspace, run, &mut self.out);
         if has_changed {
-            self.request_refresh();
+            out.request_refresh();
         }
         has_changed
     }
 
-    /// Boots a student's lesson once the assignment's files have arrived.
-    fn advance_assignment(&mut self, start: Start, wall: f64) -> Result<(), String> {
-        let Start::Student { lesson, .. } = &start else { return Ok(()) };
-        match self.downloads.assignment(lesson, &mut self.out) {
-            Ok(_) => self.boot(&start, wall),
-            Err(Unavailable::Pending) => self.downloads.opening = Some(Opening::Assignment(start)),
-            Err(Unavailable::Failed(reason)) => return Err(reason),
-        }
-        Ok(())
-    }
-
-    /// Starts the held commands, in order, as far as their downloads have arrived.
-    #[inline(never)]
-    pub(crate) fn advance_held_commands(&mut self, wall: f64) {
-        while let Some(run) = &self.run
-            && let Some(command) =
-                self.downloads.take_prepared_command(&self.state.workspace, run, &mut self.out)
-        {
-            let PreparedCommand { id, line, preparation } = command;
-            let failure = preparation.failed_file().map(|(name, error)| explain(name, error));
-            self.out.extend(failure.map(|text| Message::Notice { text }));
-
-            // In the past, the command may run twice: on a copy, and then on a new branch.
-            self.state.workspace.due_downloads = preparation.inputs(&run.cluster);
-            self.execute_input(Command::Terminal(TerminalCommand::Run { id, line }), wall);
-            self.state.workspace.due_downloads.clear();
-            self.request_save();
+    fn cancel_opening(&mut self, out: &mut Outbox) {
+        // The page expects an answer to each boot.
+        if let Some(Opening::Link(_) | Opening::Assignment { .. }) = self.opening.take() {
+            out.refuse(t!("download-canceled").into());
         }
     }
-}
 
-/// Says why a resource couldn't be downloaded, in the interface language.
-pub(crate) fn explain(resource: &str, error: DownloadError) -> String {
-    let url = Resource::parse(resource).url();
-    let (state, status, minutes) = match error {
-        DownloadError::Status(status) => ("status".into(), status, None),
-        DownloadError::RateLimited { minutes } => ("limited".into(), 0, minutes),
-        DownloadError::Throttled { minutes } => ("throttled".into(), 0, minutes),
-        _ => (error.code(), 0, None),
-    };
-    let retry = match minutes {
-        Some(minutes) => t!("download-retry-in", minutes = u32::from(minutes)),
-        None => t!("download-retry-later").into(),
-    };
-
-    let host = Url::parse(url).address;
-    let reason = t!("download-reason", state, host, status = u32::from(status), retry);
-    t!("download-failed", url, reason)
+    /// Drops what waits for downloads, because another cluster boots.
+    pub(crate) fn abandon(&mut self, out: &mut Outbox) {
+        self.cancel_opening(out);
+        for command in self.commands.drain(..) {
+            out.push(printed::ended(command.id));
+        }
+    }
 }

@@ -1,4 +1,4 @@
-//! Opens what the user has dropped, pasted, chosen or downloaded from an address.
+//! Decides what to do with a file or folder that the user has dropped, pasted, chosen or downloaded.
 
 #[cfg(test)]
 mod tests;
@@ -7,197 +7,221 @@ use cluster::download::is_folder_address;
 use course::{TextKind, is_course, text_kind};
 use i18n::t;
 use manifest::DecodeError;
-use protocol::{
-    Command, FileCommand, FolderFiles, LessonCommand, Message, RemoteFile, Start, TerminalMessage,
-};
+use protocol::{Course, FolderFiles, RemoteFile, Start};
 use scenario::{InputKind, Origin, Report, Scenario, classify, parse_course};
 
-use crate::Host;
-use crate::course_files::CourseFiles;
-use crate::folder::Folder;
 use crate::run::{DEFAULT, Run};
+use crate::workspace::folder::notes_folder;
+use crate::workspace::{CourseFiles, Folder, Workspace};
 
-impl Host {
-    /// Opens a local file, or pasted text if `name` is empty. Manifests and other files open in the editor.
-    #[inline(never)]
-    pub(crate) fn open_local(&mut self, name: String, bytes: &[u8], wall: f64) {
-        if base::path::is_archive(&name) {
-            let folder =
-                FolderFiles { name: String::new(), files: vec![(name, base::bytes::text(bytes))] };
-            return self.waiting.push_back(Command::Files(FileCommand::OpenFolder(folder)));
+/// What a file turns out to be.
+pub(crate) enum Import {
+    Nothing,
+    /// A link, which the page opens as its address.
+    Link(String),
+    /// A run, a scenario or an exported cluster.
+    Cluster(Start),
+    /// A lesson from the user's disk, which is a new activity.
+    Lesson(Start),
+    /// A file for the editor.
+    Text {
+        name: String,
+        text: String,
+        has_workloads: bool,
+    },
+    /// An archive or notes from the user's disk.
+    Folder(FolderFiles),
+    /// A folder that has yet to be downloaded.
+    FolderAddress(String),
+    /// Downloaded notes, which get a cluster of their own.
+    RemoteNotes(FolderFiles),
+    /// Downloaded manifests, which are applied to an empty cluster.
+    RemoteManifests {
+        name: String,
+        text: String,
+    },
+    /// A list of lessons. A site's own is loaded without the user asking for it.
+    Course {
+        course: Box<Course>,
+        is_requested: bool,
+    },
+}
+
+/// The cluster in which a folder opens.
+pub(crate) enum FolderCluster {
+    Current,
+    /// The current one, restarted without its sample workloads if the user hasn't worked in it.
+    WithoutSample,
+    /// A new one that keeps the user's files.
+    Restarted(Start),
+    /// A new one, as a new activity. The user's own run stays saved.
+    New(Start),
+}
+
+/// Reads a local file, or pasted text if `name` is empty. The error is a message for the user.
+#[inline(never)]
+pub(crate) fn local(name: String, bytes: &[u8]) -> Result<Import, String> {
+    if base::path::is_archive(&name) {
+        let files = vec![(name, base::bytes::text(bytes))];
+        return Ok(Import::Folder(FolderFiles { name: String::new(), files }));
+    }
+
+    let text = decode(bytes)?;
+    if text.trim().is_empty() && !name.is_empty() {
+        return Err(t!("open-file-empty", name));
+    }
+    Ok(match classify(&text) {
+        kind if is_notes(&name, &text, kind) => Import::Folder(notes_folder(&name, text)),
+        InputKind::Link(fragment) => Import::Link(fragment.into()),
+        InputKind::Course => return Err(t!("open-local-course").into()),
+        InputKind::Unknown if name.is_empty() => Import::Nothing,
+        InputKind::Unknown => Import::Text { name, text, has_workloads: false },
+        InputKind::Manifests => {
+            Import::Text { has_workloads: scenario::has_workloads(&text), name, text }
         }
-
-        let Some(text) = self.decode(bytes) else { return };
-        match classify(&text) {
-            _ if text.trim().is_empty() && !name.is_empty() => {
-                self.refuse(&t!("open-file-empty", name))
-            }
-            kind if is_notes(&name, &text, kind) => {
-                let folder = notes_folder(&name, text);
-                self.waiting.push_back(Command::Files(FileCommand::OpenFolder(folder)));
-            }
-            InputKind::Link(fragment) => self.out.push(Message::OpenLink(fragment.into())),
-            InputKind::Course => self.refuse(t!("open-local-course")),
-            InputKind::Unknown if name.is_empty() => {}
-            InputKind::Unknown => self.edit_imported(name, text),
-            InputKind::Manifests => {
-                if scenario::has_workloads(&text) {
-                    self.leave_sample(wall);
-                }
-                self.edit_imported(name, text);
-            }
-            InputKind::Lesson => self.boot_activity(&Start::File(text), wall),
-            InputKind::Run | InputKind::Scenario | InputKind::Export => {
-                self.boot(&Start::File(text), wall);
-            }
+        InputKind::Lesson => Import::Lesson(Start::File(text)),
+        InputKind::Run | InputKind::Scenario | InputKind::Export => {
+            Import::Cluster(Start::File(text))
         }
+    })
+}
+
+/// Reads a downloaded file. Its address stands for a run, so manifests get a new cluster.
+#[inline(never)]
+pub(crate) fn remote(file: &RemoteFile) -> Result<Import, String> {
+    let is_requested = !file.address.is_empty();
+    if is_requested && is_folder_address(&file.url) {
+        return Ok(Import::FolderAddress(file.url.clone()));
     }
 
-    /// Opens a downloaded file. Its address stands for a run, so manifests get a new cluster.
-    #[inline(never)]
-    pub(crate) fn open_remote(&mut self, file: &RemoteFile, wall: f64) {
-        let is_requested = !file.address.is_empty();
-        if is_requested && is_folder_address(&file.url) {
-            return self.open_folder_address(&file.url, wall);
+    let text = decode(&file.bytes)?;
+    let name = file_name(&file.url);
+    Ok(match classify(&text) {
+        kind if is_requested && is_notes(&name, &text, kind) => {
+            Import::RemoteNotes(notes_folder(&name, text))
         }
-
-        let Some(text) = self.decode(&file.bytes) else { return };
-        match classify(&text) {
-            kind if is_requested && is_notes(&file_name(&file.url), &text, kind) => {
-                self.open_remote_notes(notes_folder(&file_name(&file.url), text), wall);
-            }
-            InputKind::Course => self.open_course(&text, &file.url, is_requested),
-            // A site without a course may answer with anything.
-            _ if !is_requested => {}
-            InputKind::Link(_) | InputKind::Unknown => self.refuse(t!("open-remote-unknown")),
-            InputKind::Manifests => self.apply_to_empty_cluster(text, &file.url, wall),
-            InputKind::Run | InputKind::Scenario | InputKind::Lesson | InputKind::Export => {
-                self.boot(&Start::File(text), wall);
-            }
+        InputKind::Course => {
+            let course =
+                parse_course(&text, &file.url).map_err(|error| t!("open-file-error", error))?;
+            Import::Course { course: Box::new(course), is_requested }
         }
-    }
-
-    /// Opens Markdown whose address didn't say what it is, in the run that the address stands for.
-    #[inline(never)]
-    fn open_remote_notes(&mut self, notes: FolderFiles, wall: f64) {
-        let Ok((folder, first)) = Folder::open(notes) else { return };
-        let scenario = course::scenario(&CourseFiles::of_map(&folder.files));
-
-        self.boot(&scenario.map_or_else(|_| empty_cluster(), Start::File), wall);
-        self.files(FileCommand::Restore(self.boots, Default::default()), wall);
-        self.add_opened_folder(folder, &first);
-    }
-
-    /// Restarts the default cluster without its sample workloads, unless the user has worked in it.
-    pub(crate) fn leave_sample(&mut self, wall: f64) {
-        if self.run.as_ref().is_some_and(is_untouched_sample) {
-            self.boot_with_files(&empty_cluster(), wall);
-            self.notice(t!("open-sample-removed"));
+        // A site without a course may answer with anything.
+        _ if !is_requested => Import::Nothing,
+        InputKind::Link(_) | InputKind::Unknown => return Err(t!("open-remote-unknown").into()),
+        InputKind::Manifests => {
+            let path = file.url.split('?').next().unwrap_or_default();
+            let name = path.rsplit('/').next().filter(|name| name.contains('.'));
+            Import::RemoteManifests { name: name.unwrap_or("manifests.yaml").into(), text }
         }
-    }
-
-    /// Starts a new cluster for a course, unless it's a new version of an open folder, or a lesson
-    /// is being taken or written. The user's own run stays saved.
-    pub(crate) fn boot_for_folder(&mut self, folder: &Folder, wall: f64) {
-        let Some(run) = &self.run else { return };
-        let files = CourseFiles::of_map(&folder.files);
-        let has_settings =
-            course::SETTINGS_FILES.iter().any(|name| folder.files.contains_key(*name));
-        if !has_settings && !is_course(&files) {
-            return self.leave_sample(wall);
+        InputKind::Run | InputKind::Scenario | InputKind::Lesson | InputKind::Export => {
+            Import::Cluster(Start::File(text))
         }
+    })
+}
 
-        let is_open = self.state.workspace.folder_names().contains(&folder.name);
-        let is_unused = is_untouched(run) && run.scene.is_none() && run.last_lesson().is_none();
-        let stays = is_open || run.branch_state.session.is_some() || run.editor.is_some();
-        if stays && !(is_unused && has_settings) {
-            if has_settings {
-                self.notice(t!("folder-cluster-in-use"));
-            }
-            return;
+/// Converts the bytes of an uploaded file to text, whatever its encoding.
+pub(crate) fn decode_upload(contents: &str) -> Result<String, String> {
+    manifest::read_text(&base::bytes::bytes(contents)).map_err(|error| match error {
+        manifest::DecodeError::Binary => t!("file-binary").into(),
+        manifest::DecodeError::Truncated => t!("file-truncated").into(),
+    })
+}
+
+/// Prepares an uploaded file for the editor. Returns its text and whether it has workloads, or why it
+/// can't be edited.
+#[inline(never)]
+pub(crate) fn for_editor(text: String) -> Result<(String, bool), String> {
+    if Report::has_title(&text) {
+        return Err(t!("file-run-among-others").into());
+    }
+    if text.len() > manifest::TEXT_BYTES_MAX {
+        return Err(t!("file-too-large").into());
+    }
+    if !matches!(classify(&text), InputKind::Manifests | InputKind::Export) {
+        return Ok((text, false));
+    }
+
+    let text = editor::clean(&text);
+    let has_workloads = scenario::has_workloads(&text);
+    Ok((text, has_workloads))
+}
+
+/// Returns several files as a folder, if they are notes and the files that go with them.
+#[inline(never)]
+pub(crate) fn as_course(files: &[(String, String)]) -> Option<FolderFiles> {
+    let together = FolderFiles { name: String::new(), files: files.to_vec() };
+    is_course(&CourseFiles::of_map(&Folder::from(together.clone()).files)).then_some(together)
+}
+
+/// Reads a dropped folder, and returns it with the file to open first. A course may expect a name.
+#[inline(never)]
+pub(crate) fn folder(dropped: FolderFiles) -> Result<(Folder, String), String> {
+    let (mut folder, first) = Folder::open(dropped)?;
+    let expected_name = course::home_folder(&CourseFiles::of_map(&folder.files));
+    folder.name = expected_name.unwrap_or(folder.name);
+    Ok((folder, first))
+}
+
+/// Returns the cluster that a folder's settings and notes ask for.
+pub(crate) fn course_cluster(folder: &Folder) -> Result<Start, String> {
+    let scenario = course::scenario(&CourseFiles::of_map(&folder.files));
+    scenario.map(Start::File).map_err(|error| t!("open-file-error", error))
+}
+
+/// Chooses the cluster for a dropped folder, and a notice about that. A course gets a new one, unless
+/// it's a new version of an open folder, or a lesson is being taken or written.
+#[inline(never)]
+pub(crate) fn cluster_for(
+    folder: &Folder,
+    run: &Run,
+    workspace: &Workspace,
+    is_tutorial_open: bool,
+) -> (FolderCluster, Option<String>) {
+    let has_settings = course::SETTINGS_FILES.iter().any(|name| folder.files.contains_key(*name));
+    if !has_settings && !is_course(&CourseFiles::of_map(&folder.files)) {
+        return (FolderCluster::WithoutSample, None);
+    }
+
+    let is_open = workspace.folder_names().contains(&folder.name);
+    let is_unused = run.is_untouched() && !run.plays_scene() && run.last_lesson().is_none();
+    let stays = is_open || run.lesson().is_some() || run.draft().is_some();
+    if stays && !(is_unused && has_settings) {
+        return (FolderCluster::Current, has_settings.then(|| t!("folder-cluster-in-use").into()));
+    }
+
+    // The user may have created this cluster for the course.
+    let is_chosen = is_unused && !is_untouched_sample(run) && !has_settings && !is_tutorial_open;
+    let start =
+        if is_chosen { Ok(Start::File(run.origin().file())) } else { course_cluster(folder) };
+    let notice = start.as_ref().err().cloned();
+    let start = start.unwrap_or_else(|_| empty_cluster());
+    (if is_open { FolderCluster::Restarted(start) } else { FolderCluster::New(start) }, notice)
+}
+
+/// Returns the default cluster without its sample workloads.
+pub(crate) fn empty_cluster() -> Start {
+    Start::File(DEFAULT.split("\nmanifests:").next().unwrap_or_default().into())
+}
+
+/// Returns whether a run is the default cluster, and the user hasn't worked in it.
+pub(crate) fn is_untouched_sample(run: &Run) -> bool {
+    let Origin::Bare { manifests, .. } = run.origin() else { return false };
+    run.is_untouched()
+        && Scenario::parse(DEFAULT).is_ok_and(|sample| sample.manifests == *manifests)
+}
+
+/// Returns the text of a file, or why it can't be read.
+fn decode(bytes: &[u8]) -> Result<String, String> {
+    let reason = match manifest::read_text(bytes) {
+        // A run file holds every file that its commands used, so it has no limit of its own.
+        Ok(text) if text.len() <= manifest::TEXT_BYTES_MAX || Report::has_title(&text) => {
+            return Ok(text);
         }
-
-        // The user may have created this cluster for the course.
-        let is_chosen = is_unused
-            && !is_untouched_sample(run)
-            && !has_settings
-            && !self.state.tutorial.is_open();
-        let scenario = if is_chosen { Ok(run.scenario_text()) } else { course::scenario(&files) };
-        let start =
-            scenario.as_ref().map_or_else(|_| empty_cluster(), |text| Start::File(text.clone()));
-
-        if is_open {
-            self.boot_with_files(&start, wall);
-        } else {
-            self.boot_activity(&start, wall);
-            // A new run has no stored files to wait for.
-            self.files(FileCommand::Restore(self.boots, Default::default()), wall);
-        }
-        if let Err(error) = scenario {
-            self.notice(&t!("open-file-error", error));
-        }
-    }
-
-    fn boot_activity(&mut self, start: &Start, wall: f64) {
-        self.out.push(Message::NewActivity);
-        self.boot(start, wall);
-    }
-
-    fn boot_with_files(&mut self, start: &Start, wall: f64) {
-        let workspace = self.state.workspace.clone();
-        self.boot(start, wall);
-        self.state.workspace.continue_from(workspace);
-    }
-
-    /// Returns the text of a file, or tells the page why it can't be read.
-    fn decode(&mut self, bytes: &[u8]) -> Option<String> {
-        let reason = match manifest::read_text(bytes) {
-            // A run file holds every file that its commands used, so it has no limit of its own.
-            Ok(text) if text.len() <= manifest::TEXT_BYTES_MAX || Report::has_title(&text) => {
-                return Some(text);
-            }
-            Ok(_) => t!("open-file-too-large"),
-            Err(DecodeError::Binary) => t!("open-file-binary"),
-            Err(DecodeError::Truncated) => t!("open-file-truncated"),
-        };
-        self.refuse(reason);
-        None
-    }
-
-    fn refuse(&mut self, reason: &str) {
-        self.out.push(Message::Refused { reason: reason.into() });
-    }
-
-    fn apply_to_empty_cluster(&mut self, text: String, url: &str, wall: f64) {
-        let path = url.split('?').next().unwrap_or_default();
-        let name =
-            path.rsplit('/').next().filter(|name| name.contains('.')).unwrap_or("manifests.yaml");
-        self.boot(&empty_cluster(), wall);
-        self.run.iter_mut().for_each(|run| run.title = name.into());
-
-        // The editor shows the file, and any errors from applying it.
-        self.edit_imported(name.into(), text.clone());
-        self.waiting.push_back(Command::Apply { yaml: text });
-    }
-
-    fn edit_imported(&mut self, name: String, text: String) {
-        self.out.push(Message::Terminal(TerminalMessage::Edit { name, text, program: None }));
-    }
-
-    fn open_course(&mut self, text: &str, url: &str, is_requested: bool) {
-        match parse_course(text, url) {
-            Ok(course) => {
-                // The lesson list appears only while no lesson is open.
-                if is_requested
-                    && self.run.as_ref().is_some_and(|run| run.branch_state.session.is_some())
-                {
-                    self.act(Command::Lesson(LessonCommand::Leave));
-                }
-                self.out.push(Message::Course(Box::new(course)));
-            }
-            Err(error) => self.out.push(Message::Refused { reason: t!("open-file-error", error) }),
-        }
-    }
+        Ok(_) => t!("open-file-too-large"),
+        Err(DecodeError::Binary) => t!("open-file-binary"),
+        Err(DecodeError::Truncated) => t!("open-file-truncated"),
+    };
+    Err(reason.into())
 }
 
 /// Returns whether a text opens as a tutorial. The manifests and scenes inside it don't change that.
@@ -206,33 +230,7 @@ fn is_notes(name: &str, text: &str, kind: InputKind<'_>) -> bool {
         && text_kind(name, text) == TextKind::Markdown
 }
 
-/// Returns a folder with one Markdown file, whose name gets the extension `.md` if it lacks one.
-pub(crate) fn notes_folder(name: &str, text: String) -> FolderFiles {
-    let stem = match name.rsplit_once('.') {
-        Some((stem, ending)) if ending.chars().all(|c| c.is_ascii_alphabetic()) => stem,
-        _ if name.is_empty() => "notes",
-        _ => name,
-    };
-    let path = if course::is_markdown(name) { name.to_owned() } else { format!("{stem}.md") };
-    FolderFiles { name: stem.into(), files: vec![(path, text)] }
-}
-
 fn file_name(url: &str) -> String {
     let path = base::url::percent_decode(base::Url::parse(url).path, false);
     path.rsplit('/').next().unwrap_or_default().replace(char::is_control, "")
-}
-
-fn empty_cluster() -> Start {
-    Start::File(DEFAULT.split("\nmanifests:").next().unwrap_or_default().into())
-}
-
-fn is_untouched_sample(run: &Run) -> bool {
-    let Origin::Bare { manifests, .. } = &run.origin else { return false };
-    is_untouched(run) && Scenario::parse(DEFAULT).is_ok_and(|sample| sample.manifests == *manifests)
-}
-
-fn is_untouched(run: &Run) -> bool {
-    let has_commands =
-        !run.live().log().is_empty() || !run.replay.is_empty() || !run.others.is_empty();
-    !has_commands && run.question.is_none() && run.editor.is_none()
 }

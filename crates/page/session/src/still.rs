@@ -1,5 +1,7 @@
 //! Runs a session without a page, to take still images of its diagrams.
 
+pub(crate) mod scene_check;
+
 use diagram::still::{SceneStills, Simulator, Still, Viewer};
 use protocol::{
     Command, FIRST_OWN_SCENE, Message, SceneAddress, SceneCommand, Start, Subscription, View,
@@ -7,7 +9,7 @@ use protocol::{
 };
 use scenario::Scene;
 
-use crate::{Host, Next};
+use crate::host::{Host, Next};
 
 const FRAMES_PER_SECOND: u32 = 8;
 /// How long a scene runs after its stage, which is enough for the diagram to arrive.

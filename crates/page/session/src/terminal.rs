@@ -1,429 +1,297 @@
-//! Runs the page's terminal commands as shell sessions in the cluster, and links object names in
-//! their output.
+//! Owns the page's terminal commands: starts them as shell sessions in the cluster, and knows where
+//! their output goes.
 
-use std::collections::BTreeMap;
+mod attach;
+mod output;
+mod past;
+mod prompts;
+mod subject;
+mod transcript;
 
-use api::KINDS;
-use api::object::{Key as ObjectKey, KindInfo};
-use cluster::{CANCEL_LINE, Cluster, Command as Input, EditRequest, TerminalOutput};
-use protocol::output::{ESCAPE, chars_outside_sequences, plain_text};
-use protocol::{Key, Mention, Message, Reads, TerminalCommand, TerminalMessage};
+use base::{BTreeMap, Str};
+use cluster::report::Report;
+use cluster::{CANCEL_LINE, Cluster, Command as Input, Fault};
+use i18n::t;
+use protocol::{Command, LogLine, Message, SceneMessage, TerminalCommand, TerminalMessage};
+use scenario::TimelineEvent;
 
-use crate::host::CommandContext;
-use crate::run::OutputTarget;
-use crate::scene::COMMAND_ID_MIN;
-use crate::values;
+use crate::browser::{RecentRequests, sender};
+use crate::observe::{actions, faults, feed, printed};
+use crate::outbox::Outbox;
+use crate::run::{BranchChange, Run};
+use crate::workspace::Workspace;
+use attach::Attaching;
+use subject::LatestInput;
 
+/// The first ID of a scene's commands. The page counts its own from 1.
+const SCENE_ID_MIN: u32 = 1 << 30;
 /// The command that crashes the simulator on purpose, to test crash reporting.
 const CRASH: &str = "orrery crash";
-/// The exit code after SIGINT.
-const INTERRUPTED: i32 = 130;
 
-/// Converts a terminal command to a cluster input. Returns `None` unless it runs a command line.
-pub(crate) fn input(command: &TerminalCommand) -> Option<Input> {
-    match command {
-        TerminalCommand::Run { line, .. } if line.trim() == CRASH => {
-            Some(Input::Panic("asked for with `orrery crash`".into()))
+/// Where the output of each shell session goes. All maps are by the cluster's session number.
+#[derive(Default)]
+pub(crate) struct Terminals {
+    /// The running commands of the live cluster.
+    running: BTreeMap<usize, OutputTarget>,
+    /// Those of a copy of the past, on which a command is being tried.
+    running_on_copy: BTreeMap<usize, OutputTarget>,
+    /// The page's IDs of the live cluster's commands that have exited but still have background jobs.
+    background: BTreeMap<usize, u32>,
+    /// The state of attaching commands that are in none of these maps, as after a replay.
+    attaching: Attaching,
+    /// The number of workloads that each running command has created so far.
+    created_workloads: BTreeMap<usize, usize>,
+    /// The input that may still set the page's subject.
+    latest_input: Option<LatestInput>,
+    /// The session of a scene's latest command.
+    scene_session: usize,
+}
+
+/// Where a shell session's output goes.
+#[derive(Clone)]
+enum OutputTarget {
+    /// The terminal command with this ID.
+    Line(u32),
+    /// An apply from the editor: the manifest, and kubectl's reports so far.
+    Editor(Str, Vec<Report>),
+}
+
+/// The terminals, with what their commands use.
+pub(crate) struct TerminalContext<'a> {
+    terminals: &'a mut Terminals,
+    run: &'a mut Run,
+    workspace: &'a mut Workspace,
+    requests: &'a mut RecentRequests,
+    out: &'a mut Outbox,
+}
+
+/// Converts a page command to a cluster input. Returns `None` for commands that aren't one.
+pub(crate) fn input(command: &Command) -> Option<Input> {
+    Some(match command {
+        Command::Apply { yaml } => Input::Apply(yaml.as_str().into()),
+        Command::Terminal(TerminalCommand::Run { line, .. }) => input_of_line(line),
+        Command::Fault(fault) => Input::Fault(faults::of_page(fault)?),
+        Command::Request { from, url } => {
+            Input::Request { from: sender(from).into(), url: url.as_str().into() }
         }
-        TerminalCommand::Run { line, .. } => Some(Input::Terminal(line.as_str().into())),
-        _ => None,
-    }
-}
-
-/// Converts a shell session's output to a message for the page.
-pub(crate) fn printed(cluster: &Cluster, id: u32, output: &TerminalOutput) -> Message {
-    let text = format!("{}{}", output.job_notice, output.text);
-    let reads = if output.done.is_some() { None } else { reads(output.question, output.reads) };
-
-    Message::Terminal(TerminalMessage::Printed {
-        id,
-        mentions: mentions(cluster, &text),
-        text,
-        fresh: output.fresh,
-        reads,
-        code: output.done,
+        _ => return None,
     })
 }
 
-/// Returns what a running session takes the user's next line as.
-pub(crate) fn reads(question: Option<shell::Question>, takes_input: bool) -> Option<Reads> {
-    match question {
-        Some(question) if question.is_hidden => Some(Reads::HiddenAnswer),
-        Some(_) => Some(Reads::Answer),
-        None => takes_input.then_some(Reads::Commands),
+fn input_of_line(line: &str) -> Input {
+    if line.trim() == CRASH {
+        return Input::Panic("asked for with `orrery crash`".into());
+    }
+    Input::Terminal(line.into())
+}
+
+impl Terminals {
+    pub fn context<'a>(
+        &'a mut self,
+        run: &'a mut Run,
+        workspace: &'a mut Workspace,
+        requests: &'a mut RecentRequests,
+        out: &'a mut Outbox,
+    ) -> TerminalContext<'a> {
+        TerminalContext { terminals: self, run, workspace, requests, out }
+    }
+
+    /// Returns the number of commands that run in the live cluster.
+    pub fn running_count(&self) -> usize {
+        self.running.len()
+    }
+
+    /// Returns the page's IDs of the live cluster's running commands, by shell session.
+    pub fn command_ids(&self) -> BTreeMap<usize, u32> {
+        self.running.iter().filter_map(|(session, target)| Some((*session, target.id()?))).collect()
+    }
+
+    /// Returns the running commands of the displayed cluster.
+    fn displayed(&mut self, run: &Run) -> &mut BTreeMap<usize, OutputTarget> {
+        if run.is_live() { &mut self.running } else { &mut self.running_on_copy }
     }
 }
 
-/// Returns the message for output that a pager shows.
-pub(crate) fn paged(output: &TerminalOutput) -> Option<Message> {
-    let (pager, text) = (output.pager?, plain_text(&output.text));
-    Some(Message::Terminal(TerminalMessage::Page { pager, text }))
+impl OutputTarget {
+    /// Returns the ID of a terminal command.
+    fn id(&self) -> Option<u32> {
+        if let OutputTarget::Line(id) = self { Some(*id) } else { None }
+    }
 }
 
-/// Returns the message that ends a terminal command whose branch is no longer live.
-pub(crate) fn ended(id: u32) -> Message {
-    exited(id, String::new(), INTERRUPTED)
-}
+impl TerminalContext<'_> {
+    /// Executes a command of the terminal, or another input, against the displayed cluster.
+    pub fn execute(&mut self, command: Command) {
+        self.run.finish_instant();
+        let input = input(&command);
+        if input.is_some() {
+            self.run.skip_link_check();
+        }
 
-/// Returns the message that ends a terminal command without running it.
-pub(crate) fn refused(id: u32, reason: &str) -> Message {
-    exited(id, format!("{reason}\n"), 1)
-}
-
-fn exited(id: u32, text: String, code: i32) -> Message {
-    Message::Terminal(TerminalMessage::Printed {
-        id,
-        text,
-        mentions: Vec::new(),
-        fresh: false,
-        reads: None,
-        code: Some(code),
-    })
-}
-
-impl CommandContext<'_> {
-    pub(crate) fn terminal(&mut self, command: TerminalCommand) {
-        match (input(&command), command) {
-            (Some(input), TerminalCommand::Run { id, line }) => {
-                let notices = self.workspace.hand_over(&line, self.run);
-                self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
-                self.start_line(id, input);
-            }
-            (_, TerminalCommand::Interrupt { id }) => {
-                self.send_to_session(id, |_, session| Input::Interrupt(session))
-            }
-            (_, TerminalCommand::Input { id, text }) => {
-                self.send_to_session(id, |cluster, session| cluster.typed(session, &text));
-            }
-            (_, TerminalCommand::CancelLine { id }) => {
-                self.send_to_session(id, |cluster, session| cluster.typed(session, CANCEL_LINE));
-            }
-            (_, TerminalCommand::CloseEditor { id }) => {
-                let text = cluster::EDITOR_CLOSED.into();
-                self.send_to_session(id, |_, session| Input::Input { session, text });
-            }
-            (_, TerminalCommand::Complete { id, line }) => {
-                let mut copy = self.workspace.for_completion(&line, self.run);
-                let found = copy.as_mut().unwrap_or(&mut self.run.cluster).complete(&line);
-                self.send_choices(id, found.from, found.choices);
+        match (command, input) {
+            (Command::Apply { yaml }, Some(input)) => self.apply(&yaml, input),
+            (Command::Terminal(command), _) => self.execute_in_terminal(command),
+            (_, Some(Input::Fault(fault))) => self.inject(fault),
+            (Command::Request { from, url }, _) => {
+                self.requests.send(from, url, self.run, self.out);
             }
             _ => {}
         }
     }
 
+    fn execute_in_terminal(&mut self, command: TerminalCommand) {
+        match command {
+            TerminalCommand::Run { id, line } => {
+                self.out.notices(self.workspace.hand_over(&line, self.run));
+                self.start_line(id, input_of_line(&line));
+            }
+            TerminalCommand::Interrupt { id } => {
+                self.send_to_session(id, |_, session| Input::Interrupt(session))
+            }
+            TerminalCommand::Input { id, text } => {
+                self.send_to_session(id, |cluster, session| cluster.typed(session, &text));
+            }
+            TerminalCommand::CancelLine { id } => {
+                self.send_to_session(id, |cluster, session| cluster.typed(session, CANCEL_LINE));
+            }
+            TerminalCommand::CloseEditor { id } => {
+                let text = cluster::EDITOR_CLOSED.into();
+                self.send_to_session(id, |_, session| Input::Input { session, text });
+            }
+            TerminalCommand::Complete { id, line } => self.complete(id, &line),
+            TerminalCommand::CompleteInput { id, command, line } => {
+                self.complete_input(id, command, &line)
+            }
+            TerminalCommand::History { id, command } => self.send_history(id, command),
+        }
+    }
+
     /// Starts a command line, whose output goes to the terminal command `id`.
-    pub(crate) fn start_line(&mut self, id: u32, input: Input) {
-        let session = self.run.cluster.sessions();
-        self.run.running_commands.insert(session, OutputTarget::Line(id));
-        self.run.decisions.skip_earlier(&self.run.cluster);
-        self.change(input, Some(id));
+    fn start_line(&mut self, id: u32, input: Input) {
+        let session = self.run.cluster().sessions();
+        self.running().insert(session, OutputTarget::Line(id));
+        self.run.skip_earlier_decisions();
+        self.enter(input, Some(id));
         // A scene's step has a subject of its own.
-        if id < COMMAND_ID_MIN {
+        if id < SCENE_ID_MIN {
             self.expect_subject(session);
         }
-        self.printed();
+        self.route_output();
         self.send_prompt();
     }
 
     /// Sends an input to the shell session of terminal command `id`.
     fn send_to_session(&mut self, id: u32, command: impl FnOnce(&Cluster, usize) -> Input) {
-        if let Some(session) = self.run.session_of(id) {
-            // A shell or a script that has waited for this input may go on to read files.
-            let input = command(&self.run.cluster, session);
-            let notices = self.workspace.hand_over_for_input(&input, self.run);
-            self.out.extend(notices.into_iter().map(|text| Message::Notice { text }));
+        let Some(session) = self.session_of(id) else { return };
 
-            self.change(input, Some(id));
-            self.expect_subject(session);
-            self.printed();
+        // A shell or a script that has waited for this input may go on to read files.
+        let input = command(self.run.cluster(), session);
+        self.out.notices(self.workspace.hand_over_for_input(&input, self.run));
+
+        self.enter(input, Some(id));
+        self.expect_subject(session);
+        self.route_output();
+    }
+
+    fn apply(&mut self, yaml: &str, input: Input) {
+        let problems =
+            editor::scenario_problems(yaml).unwrap_or_else(|| editor::syntax_problems(yaml));
+        if !problems.is_empty() {
+            self.out.push(Message::Applied { lines: Vec::new(), problems });
+            return;
+        }
+        let session = self.run.cluster().sessions();
+        self.running().insert(session, OutputTarget::Editor(yaml.into(), Vec::new()));
+        self.enter(input, None);
+        self.expect_subject(session);
+        self.route_output();
+    }
+
+    fn inject(&mut self, fault: Fault) {
+        let text = faults::describe(&fault);
+        if self.run.plays_scene() {
+            // The scene's last command would otherwise seem to have caused what follows.
+            let line = format!("# {text}");
+            self.out.push(Message::Terminal(TerminalMessage::Echo { line }));
+        }
+
+        let at = feed::micros(self.run.now());
+        self.out.announce(LogLine { at, text, about: None, warning: true });
+        self.enter(Input::Fault(fault), None);
+    }
+
+    /// Executes a cluster input, and notifies the page if it made a change that can be traced in
+    /// Follow mode. `line` is the terminal command that it belongs to.
+    fn enter(&mut self, input: Input, line: Option<u32>) {
+        let number = self.run.command(input);
+        if !self.run.is_live() {
+            return;
+        }
+        if line.is_some_and(|id| id < SCENE_ID_MIN) {
+            self.run.note_user_command(number);
+        }
+
+        if actions::has_written(self.run.cluster(), number)
+            && let Some(action) = self.run.actions().last()
+        {
+            let at = feed::micros(action.at);
+            let text = t!("user-action-log-line", action = action.text());
+            self.out.announce(LogLine { at, text, about: None, warning: false });
+            self.out.push(Message::Changed { line, number, at });
         }
     }
 
-    /// Sends the prompt's context and namespace.
-    pub(crate) fn send_prompt(&mut self) {
-        let (context, namespace) = self.run.cluster.terminal_context();
-        let (context, namespace) = (context.to_string(), namespace.to_string());
-        self.out.push(Message::Terminal(TerminalMessage::Prompt { context, namespace }));
-    }
+    /// Performs a scene's action and shows it in the terminal.
+    ///
+    /// Anyone may have written a scene. Like an entry of a scenario's timeline, its command only
+    /// reaches the cluster: it gets no downloads, none of the user's files and no editor.
+    pub fn perform_for_scene(&mut self, action: &TimelineEvent) {
+        self.run.finish_instant();
+        self.terminals.scene_session = self.run.cluster().sessions();
 
-    /// Opens the Resources table and adds that to the output, if the user has entered the command on
-    /// this page. A replayed command or a scene's opens nothing.
-    pub(crate) fn open_resources(&mut self, output: &mut TerminalOutput) {
-        let id = match self.run.running_commands.get(&output.session) {
-            Some(OutputTarget::Line(id)) => Some(id),
-            None if self.run.suspended.is_none() => {
-                self.run.background_commands.get(&output.session)
-            }
-            _ => None,
-        };
-        if id.is_some_and(|id| *id < COMMAND_ID_MIN) {
-            output.text += "* Opened the Resources table.\n";
-            self.out.push(Message::OpenResources);
+        if let TimelineEvent::Run(line) = action {
+            let id = SCENE_ID_MIN + self.run.cluster().log().len() as u32;
+            self.out.push(Message::Scene(SceneMessage::Ran { id, line: line.to_string() }));
+            self.start_line(id, Input::Terminal(line.clone()));
+        } else if let Some(input) = action.command() {
+            let line = format!("# {}", scenario::remedy(action).text);
+            self.out.push(Message::Terminal(TerminalMessage::Echo { line }));
+            self.enter(input, None);
+        }
+
+        // The earlier steps' actions get their markers with the step's own, once the run has opened.
+        if !self.run.is_fast_forwarding() {
+            self.run.send_branches(self.out);
         }
     }
 
-    /// Sends the files that the page's commands opened in the editor, and tells the commands that
-    /// wait for it.
-    pub(crate) fn send_edits(&mut self) {
-        for request in self.run.cluster.take_edits() {
-            let EditRequest { session, waits, .. } = request;
-            let Some(&OutputTarget::Line(id @ ..COMMAND_ID_MIN)) =
-                self.run.running_commands.get(&session)
-            else {
-                continue;
-            };
-            // A copy of the past is discarded, so its commands can't wait.
-            let command = (waits && self.run.suspended.is_none()).then_some(id);
-            if command.is_some() {
-                let text = cluster::EDITOR_OPENED.into();
-                self.run.cluster.command(Input::Input { session, text });
-            }
-
-            let program = Some(self.workspace.start_program(&request, command, self.run));
-            let EditRequest { name, text, .. } = request;
-            self.out.push(Message::Terminal(TerminalMessage::Edit { name, text, program }));
-        }
-    }
-}
-
-/// Maximum number of words per message to look up as object names.
-const WORDS_MAX: usize = 4_000;
-/// How much of a message with escape sequences is searched for those words.
-const STYLED_BYTES_MAX: usize = 64 << 10;
-
-/// The kinds to try for a name without a kind, in order.
-const TRIED: &str = "pod node deployment service statefulset daemonset replicaset job cronjob ingress configmap secret \
-    persistentvolumeclaim persistentvolume namespace serviceaccount";
-
-fn kind_of(word: &str) -> Option<&'static KindInfo> {
-    let word = word.split('.').next().unwrap_or(word);
-    KINDS.iter().copied().find(|kind| kind.singular == word || kind.plural == word)
-}
-
-/// Finds the object names and table cells in `text` that can become links.
-pub(crate) fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
-    if !text.contains(ESCAPE) {
-        return plain_mentions(cluster, text);
+    /// Interrupts a scene's latest command.
+    pub fn interrupt_for_scene(&mut self) {
+        self.run.finish_instant();
+        self.enter(Input::Interrupt(self.terminals.scene_session), None);
+        self.route_output();
     }
 
-    let mut plain = String::new();
-    let mut offsets = Vec::new();
-    for (at, character) in chars_outside_sequences(text) {
-        if at > STYLED_BYTES_MAX && character.is_whitespace() {
-            break;
-        }
-        plain.push(character);
-        offsets.extend((at as u32..).take(character.len_utf8()));
-    }
-
-    let mut mentions = plain_mentions(cluster, &plain);
-    for mention in &mut mentions {
-        mention.start = offsets[mention.start as usize];
-        mention.end = offsets[mention.end as usize - 1] + 1;
-    }
-    mentions
-}
-
-fn plain_mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
-    let current_namespace = cluster.terminal_context().1;
-    let common_kinds: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
-    let mut mentions = Vec::new();
-    let mut table = Table::default();
-    let mut words_left = WORDS_MAX;
-    let mut end = 0;
-
-    for line in text.split_inclusive('\n') {
-        let start = end;
-        end += line.len();
-        if line.split_whitespace().any(|word| word == "NAME" || word == "NAMESPACE") {
-            table = Table::new(line);
-            continue;
-        }
-
-        let namespace = match table.has_namespaces {
-            true => line.split_whitespace().next().unwrap_or(&current_namespace),
-            false => current_namespace.as_str(),
-        };
-        for (at, word) in words(line).take(words_left) {
-            words_left -= 1;
-            let key = match kind_before(&line[..at]) {
-                Some(kind) => key_of(cluster, kind, namespace, word),
-                None => table.find(cluster, &common_kinds, namespace, word),
-            };
-            if let Some(key) = key {
-                let (start, end) = ((start + at) as u32, (start + at + word.len()) as u32);
-                mentions.push(Mention { start, end, key, field: String::new() });
+    /// Ends the commands that have stayed on the previous branch.
+    pub fn follow_branch(&mut self, change: BranchChange) {
+        let keeps_running = |session: &usize| *session < change.kept_sessions;
+        for (session, id) in self.terminals.command_ids() {
+            if !keeps_running(&session) {
+                self.out.push(printed::ended(id));
             }
         }
-
-        if words_left > 0 {
-            cells(line, start, &table.columns, &mut mentions);
-        }
-    }
-    mentions
-}
-
-/// The table that a line of output belongs to. Before the first header, it has no columns.
-#[derive(Default)]
-struct Table<'a> {
-    /// The offset and heading of each column.
-    columns: Vec<(usize, &'a str)>,
-    /// Whether each row starts with its namespace.
-    has_namespaces: bool,
-    /// The kinds whose tables have these columns.
-    kinds: Vec<&'static KindInfo>,
-    /// The results of [`Table::find`], by namespace and name.
-    found: BTreeMap<(String, String), Option<Key>>,
-}
-
-impl Table<'_> {
-    fn new(header: &str) -> Table<'_> {
-        let columns = columns_of(header);
-        let kinds = values::kinds_with(columns.iter().map(|(_, name)| *name));
-        Table {
-            kinds: kinds.into_iter().filter_map(kind_of).collect(),
-            columns,
-            has_namespaces: header.starts_with("NAMESPACE"),
-            found: BTreeMap::new(),
-        }
+        self.terminals.running.retain(|session, _| keeps_running(session));
+        self.terminals.background.retain(|session, _| keeps_running(session));
+        self.send_prompt();
     }
 
-    /// Looks for an object by name, among the table's kinds and then among `other_kinds`.
-    fn find(
-        &mut self,
-        cluster: &Cluster,
-        other_kinds: &[&'static KindInfo],
-        namespace: &str,
-        name: &str,
-    ) -> Option<Key> {
-        let mut kinds = self.kinds.iter().chain(other_kinds);
-        let search = || kinds.find_map(|kind| key_of(cluster, kind, namespace, name));
-        self.found.entry((namespace.into(), name.into())).or_insert_with(search).clone()
-    }
-}
-
-/// Returns the kind at the end of a text such as `deployment.apps/`.
-fn kind_before(text: &str) -> Option<&'static KindInfo> {
-    let text = text.strip_suffix('/')?;
-    kind_of(text.rsplit(|c: char| !c.is_ascii_lowercase() && c != '.').next().unwrap_or(""))
-}
-
-/// Returns the offset and heading of each column in a table's header line.
-fn columns_of(head: &str) -> Vec<(usize, &str)> {
-    let names = head.split("  ").map(str::trim).filter(|name| !name.is_empty());
-    let mut end = 0;
-    let locate = |name| {
-        let at = end + head[end..].find(name)?;
-        end = at + str::len(name);
-        Some((at, name))
-    };
-    names.filter_map(locate).collect()
-}
-
-/// Adds a link for each cell of a row whose field is known. The NAME column identifies the object.
-fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec<Mention>) {
-    let Some((named, _)) = columns.iter().find(|(_, name)| *name == "NAME") else { return };
-    if !is_row(line, columns) {
-        return;
+    fn running(&mut self) -> &mut BTreeMap<usize, OutputTarget> {
+        self.terminals.displayed(self.run)
     }
 
-    let first_in_row = mentions.partition_point(|mention| (mention.start as usize) < start + named);
-    let Some(key) = mentions.get(first_in_row).map(|mention| mention.key.clone()) else { return };
-    let kind = key.split('/').next().unwrap_or_default();
-    for (at, (from, name)) in columns.iter().enumerate() {
-        let to = columns.get(at + 1).map_or(line.len(), |(next, _)| *next);
-        let Some(cell) = line.get(*from..to).map(str::trim_end) else { continue };
-        let Some(field) = values::of_column(kind, name).filter(|_| !cell.is_empty()) else {
-            continue;
-        };
-        let (start, end) = ((start + from) as u32, (start + from + cell.len()) as u32);
-        if mentions[first_in_row..].iter().all(|other| other.end <= start || other.start >= end) {
-            mentions.push(Mention { start, end, key: key.clone(), field: field.into() });
-        }
-    }
-    base::sort::by_key(&mut mentions[first_in_row..], |mention| mention.start);
-}
-
-/// Returns whether a line has a gap before each column that it reaches. The output of a later
-/// command has no header to end the table, but its words run across the columns.
-fn is_row(line: &str, columns: &[(usize, &str)]) -> bool {
-    let line = line.trim_end().as_bytes();
-    let mut starts = columns.iter().skip(1).map(|(from, _)| *from);
-    starts.all(|from| from >= line.len() || line[..from].ends_with(b"  "))
-}
-
-/// Returns the words that could be object names, with their offsets.
-fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
-    let in_name = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
-    let mut rest = 0;
-    std::iter::from_fn(move || {
-        loop {
-            let start = rest + line[rest..].find(in_name)?;
-            let end = line[start..].find(|c| !in_name(c)).map_or(line.len(), |at| start + at);
-            rest = end;
-            // Skip parts of longer words, such as `unning` in `Running`, and numbers.
-            let whole = !line[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_')
-                && !line[end..].starts_with(|c: char| c.is_alphanumeric() || c == '_' || c == ':');
-            let word = line[start..end].trim_end_matches(['.', '-']);
-            if whole && word.len() > 1 && word.contains(|c: char| c.is_ascii_lowercase()) {
-                return Some((start, word));
-            }
-        }
-    })
-}
-
-fn key_of(cluster: &Cluster, kind: &'static KindInfo, namespace: &str, name: &str) -> Option<Key> {
-    let namespace = if kind.namespaced { namespace } else { "" };
-    cluster.server().get(kind, namespace, name)?;
-    Some(viewmodel::key_of(kind, &ObjectKey::new(namespace, name)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn check(text: &str, want: &str) {
-        let mut cluster = Cluster::new(cluster::Config::default());
-        for line in [
-            "kubectl create deployment web --image=nginx",
-            "kubectl create service clusterip web --tcp=80",
-        ] {
-            cluster.command(Input::Terminal(line.into()));
-        }
-        cluster.take_printed();
-        let describe =
-            |m: &Mention| format!("{}={}", &text[m.start as usize..m.end as usize], m.key);
-        let found: Vec<String> = mentions(&cluster, text)
-            .iter()
-            .map(|mention| [describe(mention).as_str(), &mention.field].join("."))
-            .map(|found| found.trim_end_matches('.').to_owned())
-            .collect();
-        assert_eq!(found.join(" "), want, "{text}");
-    }
-
-    #[test]
-    fn names_link_to_their_objects() {
-        check("service/web created\n", "web=service/default/web");
-        check("deployment.apps/web scaled\n", "web=deployment/default/web");
-        check("NAME   TYPE   CLUSTER-IP\nweb    x\n", "web=service/default/web");
-        check(
-            "NAME   READY   UP-TO-DATE\nweb    1/1     1\n",
-            "web=deployment/default/web 1/1=deployment/default/web.status.readyReplicas \
-             1=deployment/default/web.status.updatedReplicas",
-        );
-        check(
-            "NAMESPACE   NAME   TYPE\ndefault     web    X\n",
-            "default=namespace/default web=service/default/web X=service/default/web.spec.type",
-        );
-        check("✓ \x1b[1mservice/\x1b[32mweb\x1b[0m\n", "web=service/default/web");
-        check("webs web2 Web web_1 10.96.0.1\n", "");
-    }
-
-    #[test]
-    fn text_after_a_table_has_no_cells() {
-        check(
-            "NAME   READY   UP-TO-DATE\n5s   Normal   ScalingReplicaSet   deployment/web\n",
-            "web=deployment/default/web",
-        );
+    /// Returns the shell session of a running terminal command.
+    fn session_of(&mut self, id: u32) -> Option<usize> {
+        let (session, _) = self.running().iter().find(|(_, target)| target.id() == Some(id))?;
+        Some(*session)
     }
 }

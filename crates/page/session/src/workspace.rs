@@ -15,8 +15,11 @@
 
 mod applied_manifests;
 mod commands;
+mod course_files;
 mod editor_requests;
+pub(crate) mod examples;
 mod export;
+pub(crate) mod folder;
 mod handover;
 mod lifecycle;
 mod object_files;
@@ -39,11 +42,12 @@ use history::BranchId;
 use i18n::t;
 use protocol::{CursorRequest, EditorProgram, EditorState, FileDraft, FileTab};
 
-use crate::feed::micros;
-use crate::folder::Folder;
+use crate::observe::feed::micros;
 use crate::run::Run;
+pub(crate) use course_files::CourseFiles;
 pub(crate) use export::add_drafts;
-pub(crate) use reading::Fetched;
+pub(crate) use folder::Folder;
+pub(crate) use reading::{Fetched, explain_download};
 
 /// How many paths a notice names.
 const NOTICE_PATHS_MAX: usize = 5;
@@ -60,7 +64,7 @@ pub(crate) struct Workspace {
     repositories: reading::Repositories,
     folders_revision: u32,
     /// The downloads of the command that is about to run.
-    pub due_downloads: Vec<cluster::Command>,
+    due_downloads: Vec<cluster::Command>,
     covered: private_files::Covered,
     /// The editors that commands started, by path.
     programs: BTreeMap<String, EditorProgram>,
@@ -79,7 +83,7 @@ pub(crate) struct Workspace {
     /// The file in which an object was last opened, and the object's place in it.
     cursor: Option<(String, CursorRequest)>,
     /// The log of the link that the run came from, until its applied manifests are among the files.
-    pub link_log: Option<Vec<cluster::Entry>>,
+    link_log: Option<Vec<cluster::Entry>>,
     /// The branch with an answer's commands and the manifests that it gets, until it becomes live.
     answer_manifests: Option<(BranchId, Vec<Str>)>,
     /// Whether the page is a figure, which doesn't open those manifests.
@@ -93,7 +97,7 @@ impl Workspace {
     pub fn read(&self, path: &str, run: &Run) -> Option<String> {
         match self.draft(path).filter(|draft| is_visible(draft, run)) {
             Some(draft) => Some(draft.text.clone()),
-            None => self.saved(path, &run.cluster),
+            None => self.saved(path, run.cluster()),
         }
     }
 
@@ -109,9 +113,9 @@ impl Workspace {
 
     /// Returns all files in the home directory, as the editor shows them.
     pub fn files(&self, run: &Run) -> Files {
-        let unused = self.folders.iter().flat_map(|folder| folder.unused_files(&run.cluster));
+        let unused = self.folders.iter().flat_map(|folder| folder.unused_files(run.cluster()));
         let mut files: Files = unused.collect();
-        for (path, text) in run.cluster.home_files() {
+        for (path, text) in run.cluster().home_files() {
             if let Some(name) = text.strip_prefix(shell::files::REMOTE) {
                 files.insert(path, self.downloaded_file(name).unwrap_or_default());
             } else if shell::files::is_placeholder(&text) {
@@ -179,11 +183,11 @@ impl Workspace {
     /// Changes a file's draft. `before` is the text that the change was made to.
     pub fn edit(&mut self, path: &str, before: &str, text: String, run: &Run) -> &mut FileDraft {
         let draft = self.take_draft(path).filter(|draft| !draft.is_written).unwrap_or_else(|| {
-            let is_new = before.is_empty() && self.saved(path, &run.cluster).is_none();
+            let is_new = before.is_empty() && self.saved(path, run.cluster()).is_none();
             FileDraft {
                 path: path.into(),
                 base: (!is_new).then(|| before.into()),
-                since: micros(run.cluster.now()),
+                since: micros(run.now()),
                 ..FileDraft::default()
             }
         });
@@ -195,11 +199,11 @@ impl Workspace {
     }
 
     /// Adds a file from outside the run and opens it. It never replaces another file.
-    fn add(&mut self, name: &str, text: String, run: &Run) {
+    pub fn add(&mut self, name: &str, text: String, run: &Run) {
         let name = if name.is_empty() { name_after_object(&text) } else { name.into() };
         let path = numbered(&name, |path| match self.read(path, run) {
             Some(existing) => existing == text,
-            None => self.draft(path).is_none() && run.cluster.awaited_download(path).is_none(),
+            None => self.draft(path).is_none() && run.cluster().awaited_download(path).is_none(),
         });
 
         self.open(&path);
@@ -240,6 +244,16 @@ impl Workspace {
         }
     }
 
+    /// Sets the downloads of the command that is about to run.
+    pub fn set_due_downloads(&mut self, downloads: Vec<cluster::Command>) {
+        self.due_downloads = downloads;
+    }
+
+    /// Adds the manifests that a link's replay has applied, once the stored files have arrived.
+    pub fn expect_applied_manifests(&mut self, run: &Run) {
+        self.link_log = Some(run.live().log().to_vec());
+    }
+
     /// Returns the ID of the command that waits for a file's editor to exit.
     fn waiting_command(&self, path: &str) -> Option<u32> {
         self.programs.get(path)?.command
@@ -257,7 +271,7 @@ pub(crate) fn list_paths(paths: &[impl AsRef<str>]) -> String {
 
 /// Returns whether a draft exists at the displayed time, and isn't on the disk already.
 fn is_visible(draft: &FileDraft, run: &Run) -> bool {
-    !draft.is_written && (run.suspended.is_none() || draft.since <= micros(run.cluster.now()))
+    !draft.is_written && (run.is_live() || draft.since <= micros(run.now()))
 }
 
 fn is_in_home(path: &str) -> bool {

@@ -224,7 +224,7 @@ pub fn check(path: &str, text: &str) -> Vec<Problem> {
     problems
 }
 
-fn is_test(path: &str) -> bool {
+pub(super) fn is_test(path: &str) -> bool {
     path.ends_with("tests.rs") || path.ends_with("/testing.rs") || path.contains("/tests/")
 }
 

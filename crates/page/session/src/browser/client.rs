@@ -10,7 +10,7 @@ use protocol::{Choice, EXTERNAL_CLIENT, Key};
 use viewmodel::{Source as _, key_of};
 
 use super::url::Url;
-use crate::source::ClusterSource;
+use crate::observe::source::ClusterSource;
 
 /// The maximum number of Pods offered or considered as clients.
 const CLIENTS_MAX: usize = 60;
@@ -110,7 +110,7 @@ fn pod_key(pod: &Object) -> Key {
     key_of(Pod::INFO, &ObjectKey::of(pod.meta()))
 }
 
-/// Converts the network's name of a sender to a key, as the reverse of [`crate::host::sender`].
+/// Converts the network's name of a sender to a key, as the reverse of [`super::sender`].
 pub fn key_of_sender(sender: &str) -> Key {
     match sender {
         "" => EXTERNAL_CLIENT.into(),

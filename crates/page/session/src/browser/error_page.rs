@@ -44,7 +44,7 @@ pub fn too_many_redirects(page: &mut WebPage, visited: &[Url], next: &Url) {
 /// Returns the cause of a failure and the object to inspect for it, or a warning about a successful
 /// response. The text is empty if there is nothing to add to the response.
 pub fn of(run: &Run, route: &Route, trace: &Trace) -> (String, Option<Choice>) {
-    let cluster = &run.cluster;
+    let cluster = run.cluster();
     let visit = Visit { trace, is_external: route.from == EXTERNAL_CLIENT, host: &route.url.host };
     let (chain, dependencies) = diagnosis::of_visit(cluster, &visit);
 

@@ -10,7 +10,7 @@ use crate::tests::page::{Page, running};
 
 impl Page {
     fn browse(&mut self, command: BrowserCommand) -> Option<WebPage> {
-        self.host.browse(command);
+        self.host.handle(protocol::Command::Browser(command), &|| 0.0, &|| 0.0);
         self.host.take().into_iter().find_map(|message| match message {
             Message::WebPage(page) => Some(*page),
             _ => None,
@@ -37,7 +37,7 @@ impl Page {
     }
 
     fn log_len(&self) -> usize {
-        self.host.run().unwrap().cluster.log().len()
+        self.host.run().unwrap().cluster().log().len()
     }
 }
 
@@ -77,7 +77,7 @@ fn the_empty_tab_suggests_a_service_that_exists() {
     let mut page = fast();
     let mut check = |line: &str, want: Option<&str>| {
         page.finish(line);
-        page.host.browse(BrowserCommand::Refresh);
+        page.host.handle(protocol::Command::Browser(BrowserCommand::Refresh), &|| 0.0, &|| 0.0);
         assert!(
             page.host.take().contains(&Message::SuggestedUrl(want.map(String::from))),
             "{line}"
@@ -337,7 +337,7 @@ fn a_link_from_before_the_request_opens_the_page_that_the_sender_saw() {
     let log_len = sender.log_len();
 
     sender.send(Command::Time(TimeCommand::Go { branch: None, at }));
-    sender.until("the past", |page| page.look.is_some() && !page.host.is_seeking());
+    sender.until("the past", |page| page.look.is_some() && !page.is_seeking());
     let seen = sender.browse(BrowserCommand::Refresh).unwrap();
     assert!(!seen.ok);
 

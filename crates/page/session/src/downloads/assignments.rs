@@ -2,9 +2,10 @@
 
 use cluster::download::DownloadError;
 use grading::{Assignment, Unavailable};
-use protocol::Message;
 
-use super::{Downloads, explain};
+use super::Downloads;
+use crate::outbox::Outbox;
+use crate::workspace::explain_download;
 
 impl Downloads {
     /// Resolves a class link, and requests the files that it still lacks.
@@ -12,15 +13,16 @@ impl Downloads {
     pub(crate) fn assignment(
         &mut self,
         link: &str,
-        out: &mut Vec<Message>,
+        out: &mut Outbox,
     ) -> Result<Assignment, Unavailable> {
         let Downloads { client, is_enabled, .. } = self;
         Assignment::resolve(link, &mut |url| {
-            let result = match *is_enabled {
-                true => client.fetch(url, out).ok_or(Unavailable::Pending)?,
-                false => Err(DownloadError::NoNetwork),
+            let result = if *is_enabled {
+                client.fetch(url, out).ok_or(Unavailable::Pending)?
+            } else {
+                Err(DownloadError::NoNetwork)
             };
-            let text = result.map_err(|error| explain(url, error))?;
+            let text = result.map_err(|error| explain_download(url, error))?;
             Ok(base::bytes::bytes(&text).to_vec())
         })
     }

@@ -4,7 +4,7 @@ use protocol::{
     Command, FROM, FileCommand, FolderFiles, Start, StoredFiles, TextNode, TutorialCommand,
 };
 
-use super::mock::{API, Network, RAW, RAW_REQUESTS_MAX, REPOSITORY, Student};
+use super::testing::{API, Network, RAW, RAW_REQUESTS_MAX, REPOSITORY, Student};
 use super::tests::assert_contains;
 
 const STUDENTS: usize = 30;
@@ -54,7 +54,7 @@ impl Student {
     }
 
     fn scenario(&self) -> String {
-        self.page.host.run().unwrap().scenario_text()
+        self.page.host.run().unwrap().origin().file()
     }
 
     fn show(&mut self, chapter: &str, network: &mut Network) {

@@ -1,11 +1,13 @@
 //! Holds back a terminal command until its downloads have arrived.
 
 use cluster::download::Preparation;
-use protocol::{Message, TerminalCommand};
+use protocol::TerminalCommand;
 
 use super::{Downloads, opened_course};
+use crate::observe::printed;
+use crate::outbox::Outbox;
 use crate::run::Run;
-use crate::workspace::Workspace;
+use crate::workspace::{Workspace, explain_download};
 
 /// A command line that hasn't started.
 pub(super) struct HeldCommand {
@@ -15,48 +17,40 @@ pub(super) struct HeldCommand {
     preparation: Option<Preparation>,
 }
 
-/// A command line whose downloads have all arrived or failed.
-pub(super) struct PreparedCommand {
-    pub id: u32,
-    pub line: String,
-    pub preparation: Preparation,
-}
-
 impl Downloads {
     /// Takes over a command if it concerns a line that may download. Returns whether it did.
     pub(crate) fn hold(
         &mut self,
         command: &TerminalCommand,
         run: Option<&Run>,
-        out: &mut Vec<Message>,
+        out: &mut Outbox,
     ) -> bool {
-        let Some(run) = run.filter(|_| self.is_enabled) else {
-            return false;
-        };
+        let (Some(run), true) = (run, self.is_enabled) else { return false };
 
         let held = &mut self.commands;
         match command {
             TerminalCommand::Run { id, line }
-                if !held.is_empty() || run.cluster.may_download(line) =>
+                if !held.is_empty() || run.cluster().may_download(line) =>
             {
                 held.push_back(HeldCommand { id: *id, line: line.clone(), preparation: None });
             }
             TerminalCommand::Interrupt { id } if held.iter().any(|command| command.id == *id) => {
                 held.retain(|command| command.id != *id);
-                out.push(crate::terminal::ended(*id));
+                out.push(printed::ended(*id));
             }
             _ => return false,
         }
         true
     }
 
-    /// Takes the first held command, once its downloads have arrived.
-    pub(super) fn take_prepared_command(
+    /// Takes the first held command, once its downloads have arrived. The workspace gets those, to log
+    /// them just before the command.
+    pub fn take_prepared_command(
         &mut self,
-        workspace: &Workspace,
+        workspace: &mut Workspace,
         run: &Run,
-        out: &mut Vec<Message>,
-    ) -> Option<PreparedCommand> {
+        out: &mut Outbox,
+    ) -> Option<TerminalCommand> {
         let Downloads { client, commands, .. } = self;
         let HeldCommand { line, preparation, .. } = commands.front_mut()?;
         let preparation = preparation.get_or_insert_with(|| {
@@ -70,11 +64,14 @@ impl Downloads {
             Some(text) => Some(Ok(text)),
             None => client.fetch_in_course(name, course, out),
         };
-        if !preparation.advance(&run.cluster, line, &files, &mut fetch) {
+        if !preparation.advance(run.cluster(), line, &files, &mut fetch) {
             return None;
         }
 
-        let HeldCommand { id, line, preparation } = commands.pop_front()?;
-        Some(PreparedCommand { id, line, preparation: preparation? })
+        out.notices(preparation.failed_file().map(|(name, error)| explain_download(name, error)));
+        workspace.set_due_downloads(preparation.inputs(run.cluster()));
+
+        let HeldCommand { id, line, .. } = commands.pop_front()?;
+        Some(TerminalCommand::Run { id, line })
     }
 }

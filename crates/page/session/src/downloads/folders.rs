@@ -3,17 +3,16 @@
 use base::words::shell_quote;
 use base::{BTreeMap, Str, Url};
 use cluster::download::{DownloadError, Downloaded, Listing, Resource, is_pinned_address};
-use cluster::{Checkout, Cluster, Command as Input, Entry};
+use cluster::{Checkout, Cluster, Command as Input};
 use course::Outline;
 use i18n::t;
-use protocol::{Message, Start};
+use protocol::Start;
 
-use super::{Opening, explain};
-use crate::Host;
-use crate::course_files::CourseFiles;
-use crate::workspace::Workspace;
+use crate::run::Run;
+use crate::workspace::{CourseFiles, Workspace, explain_download};
 
-/// A folder whose cluster hasn't started.
+/// A folder that is being downloaded.
+#[derive(Default)]
 pub(super) struct OpeningFolder {
     address: String,
     listing: Option<Listing>,
@@ -25,36 +24,48 @@ pub(super) struct OpeningFolder {
     unavailable: Vec<String>,
 }
 
-impl Host {
-    /// Starts opening the folder at an address. The current cluster runs until that succeeds.
-    pub(crate) fn open_folder_address(&mut self, address: &str, wall: f64) {
-        let url = address.split('?').next().unwrap_or_default();
-        self.out.push(Message::Notice { text: t!("download-opening", url) });
-        let folder = OpeningFolder {
-            address: address.into(),
-            listing: None,
-            files: BTreeMap::new(),
-            wanted: Vec::new(),
-            unavailable: Vec::new(),
-        };
-        self.begin_opening(Opening::Folder(Box::new(folder)), wall);
+/// A folder that has what its cluster needs.
+pub(crate) struct DownloadedFolder {
+    scenario: String,
+    listing: Listing,
+    /// Where the terminal clones it to.
+    directory: String,
+    files: BTreeMap<Str, Str>,
+}
+
+impl DownloadedFolder {
+    pub fn start(&self) -> Start {
+        Start::File(self.scenario.clone())
     }
 
-    /// Boots the folder's cluster, or goes on waiting. The error is a message for the user.
-    #[inline(never)]
-    pub(super) fn advance_folder(
-        &mut self,
-        mut folder: OpeningFolder,
-        wall: f64,
-    ) -> Result<(), String> {
-        let client = &mut self.downloads.client;
-        let listing = folder.advance(&mut |name| client.fetch(name, &mut self.out))?;
-        let Some(mut listing) = listing else {
-            self.downloads.opening = Some(Opening::Folder(Box::new(folder)));
-            return Ok(());
-        };
+    /// Clones the folder in the run that has just booted for it.
+    pub fn clone_into(self, run: &mut Run, workspace: &mut Workspace) {
+        // A clone is in the log, so that saved runs and links have the folder too.
+        let resource = Resource::Listing(&self.listing.address).to_string().into();
+        let result = Downloaded::Bytes(self.listing.write().into());
+        run.enter_at_opening(Input::Download { resource, result });
+        run.enter_at_opening(clone_command(&self.listing, &self.directory));
 
-        let files = folder.course_files(&listing);
+        for (path, text) in self.files {
+            workspace.add_downloaded_file(self.listing.resource(&path).unwrap_or_default(), text);
+        }
+    }
+}
+
+impl OpeningFolder {
+    pub fn new(address: &str) -> OpeningFolder {
+        OpeningFolder { address: address.into(), ..OpeningFolder::default() }
+    }
+
+    /// Returns the folder once its files have arrived. The error is a message for the user.
+    #[inline(never)]
+    pub fn advance(
+        &mut self,
+        fetch: &mut cluster::download::Fetch<'_>,
+    ) -> Result<Option<DownloadedFolder>, String> {
+        let Some(mut listing) = self.fetch_wanted(fetch)? else { return Ok(None) };
+
+        let files = self.course_files(&listing);
         let scenario = course::scenario(&files).map_err(|error| t!("open-file-error", error))?;
         let directory = course::outline(&files).folder.or_else(|| course::home_folder(&files));
         let directory = directory.unwrap_or_else(|| listing.name.clone());
@@ -62,35 +73,15 @@ impl Host {
 
         // The listing is logged, so saved runs and share links get these too.
         if is_pinned_address(&listing.address) {
-            let files = CourseFiles::of_listing(&listing, &folder.files);
+            let files = CourseFiles::of_listing(&listing, &self.files);
             listing.inferences = Outline::inferences(&files).unwrap_or_default();
         }
-
-        let boots = self.boots;
-        self.boot(&Start::File(scenario), wall);
-        let Some(run) = self.run.as_mut().filter(|_| self.boots != boots) else { return Ok(()) };
-
-        // A clone is in the log, so that saved runs and links have the folder too.
-        let resource = Resource::Listing(&listing.address).to_string().into();
-        let result = Downloaded::Bytes(listing.write().into());
-        let inputs = [Input::Download { resource, result }, clone_command(&listing, &directory)];
-        let at = run.fast_forward_to.max(run.cluster.now());
-        run.replay.extend(inputs.map(|command| Entry { at, command }));
-
-        self.state.workspace.mark_downloads_unstored();
-        for (path, text) in folder.files {
-            self.state
-                .workspace
-                .add_downloaded_file(listing.resource(&path).unwrap_or_default(), text);
-        }
-        self.out.extend(self.state.workspace.take_unstored_files());
-        Ok(())
+        let files = std::mem::take(&mut self.files);
+        Ok(Some(DownloadedFolder { scenario, listing, directory, files }))
     }
-}
 
-impl OpeningFolder {
     /// Returns the listing once all files that the course wants have arrived.
-    fn advance(
+    fn fetch_wanted(
         &mut self,
         fetch: &mut cluster::download::Fetch<'_>,
     ) -> Result<Option<Listing>, String> {
@@ -100,7 +91,9 @@ impl OpeningFolder {
                 let name = Resource::Listing(&self.address).to_string();
                 let Some(text) = fetch(&name) else { return Ok(None) };
                 let listing = text.and_then(|text| Listing::parse(&text));
-                self.with_linked_inferences(listing.map_err(|error| explain(&name, error))?)
+                self.with_linked_inferences(
+                    listing.map_err(|error| explain_download(&name, error))?,
+                )
             }
         };
 
@@ -114,7 +107,7 @@ impl OpeningFolder {
                     Some(Err(DownloadError::TooLarge | DownloadError::Status(404))) => {
                         self.unavailable.push(path);
                     }
-                    Some(Err(error)) => return Err(explain(&name, error)),
+                    Some(Err(error)) => return Err(explain_download(&name, error)),
                 }
             }
             if !self.wanted.is_empty() {

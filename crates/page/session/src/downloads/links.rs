@@ -11,8 +11,8 @@ use i18n::t;
 use protocol::Start;
 use scenario::{Fragment, Share, parse_fragment};
 
-use super::{Opening, explain};
-use crate::Host;
+use crate::run::run_file;
+use crate::workspace::explain_download;
 
 /// A link whose log lacks some downloads.
 pub(super) struct OpeningLink {
@@ -23,10 +23,16 @@ pub(super) struct OpeningLink {
 /// Returns a share without the listings and files of repositories. Other downloads stay, because
 /// their URLs have no version.
 pub(crate) fn without_repositories(share: Share) -> Share {
-    if !share.log.contains(" download \"listing ") {
+    let Ok(mut log) = read_log(&share.log) else { return share };
+    let is_listing = |entry: &Entry| match &entry.command {
+        Input::Download { resource, .. } => {
+            matches!(Resource::parse(resource), Resource::Listing(_))
+        }
+        _ => false,
+    };
+    if !log.iter().any(is_listing) {
         return share;
     }
-    let Ok(mut log) = read_log(&share.log) else { return share };
 
     for entry in &mut log {
         let Input::Download { resource, result } = &mut entry.command else { continue };
@@ -46,13 +52,25 @@ impl OpeningLink {
     pub fn of(start: &Start) -> Option<OpeningLink> {
         let Start::Share(fragment) = start else { return None };
         let Ok(Fragment::Share(share)) = parse_fragment(fragment) else { return None };
-        if !share.log.contains(" download-omitted \"") {
-            return None;
-        }
 
         // Booting reports what is wrong with a link.
         let (log, _) = share.run().ok()?;
-        Some(OpeningLink { share: *share, log })
+        let is_omitted = |entry: &Entry| {
+            matches!(entry.command, Input::Download { result: Downloaded::Omitted { .. }, .. })
+        };
+        log.iter().any(is_omitted).then(|| OpeningLink { share: *share, log })
+    }
+
+    /// Returns the link with its downloads, once they have all arrived. The error is a message for the user.
+    #[inline(never)]
+    pub fn advance(&mut self, fetch: &mut Fetch<'_>) -> Result<Option<String>, String> {
+        if !self.restore(fetch)? {
+            return Ok(None);
+        }
+
+        // With its files, the run may be too large for a link.
+        let share = Share { log: write_log(&self.log).into(), ..self.share.clone() };
+        share.to_link().map_or_else(|| run_file(&share, "unknown"), Ok).map(Some)
     }
 
     /// Puts the downloads that have arrived in the log. Returns whether it has all of them.
@@ -66,14 +84,20 @@ impl OpeningLink {
                 _ => fetch(resource),
             };
 
-            let verified = |text: Str| match digest(&text) == expected.as_str() {
-                true => Ok(text),
-                false => Err(DownloadError::Changed),
+            let verified = |text: Str| {
+                if digest(&text) == expected.as_str() {
+                    Ok(text)
+                } else {
+                    Err(DownloadError::Changed)
+                }
             };
             match text.map(|text| text.and_then(verified)) {
                 Some(Ok(text)) => *result = Downloaded::Bytes(text),
                 Some(Err(error)) => {
-                    return Err(t!("download-link-failed", reason = explain(resource, error)));
+                    return Err(t!(
+                        "download-link-failed",
+                        reason = explain_download(resource, error)
+                    ));
                 }
                 None => is_complete = false,
             }
@@ -88,33 +112,4 @@ fn pinned_listing(header: &str, fetch: &mut Fetch<'_>) -> Option<Result<Str, Dow
     let text = fetch(&Resource::Listing(&original.address).to_string())?;
     let files = text.and_then(|text| Listing::parse(&text)).map(|listing| listing.files);
     Some(files.map(|files| Listing { files, ..original }.write().into()))
-}
-
-impl Host {
-    /// Boots the link's run, or goes on waiting. The error is a message for the user.
-    #[inline(never)]
-    pub(super) fn advance_link(
-        &mut self,
-        mut link: Box<OpeningLink>,
-        wall: f64,
-    ) -> Result<(), String> {
-        let client = &mut self.downloads.client;
-        if !link.restore(&mut |name| client.fetch(name, &mut self.out))? {
-            self.downloads.opening = Some(Opening::Link(link));
-            return Ok(());
-        }
-
-        // With its files, the run may be too large for a link.
-        let share = Share { log: write_log(&link.log).into(), ..link.share };
-        let text = match share.to_link() {
-            Some(fragment) => fragment,
-            None => crate::saving::run_file(&share, "unknown")?,
-        };
-        self.boot(&Start::Share(text), wall);
-
-        // The page then saves the run, so that a reload needs no download.
-        self.state.workspace.mark_downloads_unstored();
-        self.out.extend(self.state.workspace.take_unstored_files());
-        Ok(())
-    }
 }

@@ -6,7 +6,7 @@ use protocol::{
     Command, FileCommand, FolderFiles, LinkCommand, Start, StoredFiles, TerminalCommand,
 };
 
-use super::mock::{API, Network, RAW, REPOSITORY, Student};
+use super::testing::{API, Network, RAW, REPOSITORY, Student};
 use crate::workspace::Fetched;
 
 const CONFIG_MAP: &str =
@@ -431,7 +431,7 @@ fn a_course_gets_the_cluster_that_it_describes() {
         .send(Command::Files(FileCommand::OpenFolder(FolderFiles { name: "a".into(), files })));
 
     for student in [by_address, by_drop] {
-        assert_contains(&student.page.host.run().unwrap().scenario_text(), "nodes: 5");
+        assert_contains(&student.page.host.run().unwrap().origin().file(), "nodes: 5");
         assert_eq!(student.page.host.state.workspace.folder_names().len(), 1);
     }
 }

@@ -1,6 +1,6 @@
 //! Opens files at every entry point of the page. `orrery`'s tests do the same for the binary.
 
-use protocol::{LinkCommand, StoredFiles, TutorialCommand};
+use protocol::{Command, FileCommand, LinkCommand, StoredFiles, TutorialCommand};
 
 use super::*;
 use crate::tests::page::{Page, running};
@@ -80,7 +80,7 @@ fn every_entry_point_names_the_cause_of_a_refusal() {
             assert!(page.refused.contains(cause), "{cause}: {}", page.refused);
         }
     }
-    assert_eq!(page.host.boots(), 1);
+    assert_eq!(page.host.boots, 1);
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn a_handwritten_manifest_opens_in_the_editor() {
     for bytes in ways_to_save(CONFIG_MAP) {
         page.edited.clear();
         page.send(dropped(&bytes));
-        assert_eq!((&*page.edited, page.host.boots()), (CONFIG_MAP, 1));
+        assert_eq!((&*page.edited, page.host.boots), (CONFIG_MAP, 1));
     }
 }
 
@@ -104,7 +104,7 @@ fn an_application_replaces_the_sample_but_never_the_users_work() {
     let mut page = running();
     page.finish("kubectl create configmap mine");
     page.send(dropped(POD.as_bytes()));
-    assert_eq!((&*page.edited, page.host.boots()), (POD, 1));
+    assert_eq!((&*page.edited, page.host.boots), (POD, 1));
 }
 
 #[test]
@@ -147,12 +147,12 @@ fn a_saved_run_opens_even_if_it_is_larger_than_any_manifest() {
     let text = "\0\r\n\u{10ffff}".to_owned() + &"x".repeat(manifest::TEXT_BYTES_MAX);
     let file = cluster::Command::File { name: "large".into(), text: text.into() };
     let mut page = empty_page();
-    page.host.run.as_mut().unwrap().cluster.command(file.clone());
+    page.host.run.as_mut().unwrap().cluster_mut().command(file.clone());
     page.send(Command::Link(LinkCommand::Save));
 
     page.send(dropped(page.saved.as_bytes()));
     page.until("the replay", |page| page.repeated.is_some());
-    assert!(page.host.run().unwrap().cluster.log()[0].command == file);
+    assert!(page.host.run().unwrap().cluster().log()[0].command == file);
 }
 
 const NOTES: &str = "# Grüße\n\nApply this.\n\n```yaml\napiVersion: v1\nkind: Pod\n```\n";

@@ -333,7 +333,7 @@ fn days_at_the_highest_speed_cost_no_step() {
     let mut page = complete_self_heal("Ben", 1);
     let wait_for_days = |page: &mut Page| {
         page.send(Command::Clock(protocol::Clock::Pause));
-        page.host.run.as_mut().unwrap().cluster.run_for(base::Duration::mins(48 * 60));
+        page.host.run.as_mut().unwrap().cluster_mut().run_for(base::Duration::mins(48 * 60));
         page.send(Command::Clock(protocol::Clock::Play));
         page.pass(500.0);
     };

@@ -220,7 +220,8 @@ fn a_stalled_change_names_the_missing_component() {
 #[test]
 fn follows_a_request_from_dns_to_the_response() {
     let mut page = Page::open();
-    let pods = page.host.run().unwrap().cluster.server().list(&WatchSpec::all(Pod::INFO)).unwrap();
+    let pods =
+        page.host.run().unwrap().cluster().server().list(&WatchSpec::all(Pod::INFO)).unwrap();
     let client = pods.items.iter().find(|pod| pod.name().starts_with("client-")).unwrap();
     let from = format!("pod/default/{}", client.name());
     let mut follow = |url: &str, want: &[&str]| {
@@ -330,10 +331,10 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
     assert!((3_500_000..=4_400_000).contains(&(page.at() - live)), "{}", page.at() - live);
 
     let mut other = Page::open();
-    let run = |page: &Page| page.host.run().unwrap().cluster.trace_hash();
-    let log = page.host.run().unwrap().cluster.log().to_vec();
-    let now = page.host.run().unwrap().cluster.now();
-    let cluster = &mut other.host.run.as_mut().unwrap().cluster;
+    let run = |page: &Page| page.host.run().unwrap().cluster().trace_hash();
+    let log = page.host.run().unwrap().cluster().log().to_vec();
+    let now = page.host.run().unwrap().cluster().now();
+    let cluster = other.host.run.as_mut().unwrap().cluster_mut();
     for entry in log {
         cluster.run_until(entry.at);
         cluster.command(entry.command);

@@ -20,7 +20,7 @@ fn autosave_during_a_link_replay_keeps_the_whole_log() {
     page.run("kubectl create deployment own --image=nginx");
     page.send(Command::Share { from_start: false });
     let log = |fragment: &str| {
-        let (link, _) = crate::saving::Attachments::split(fragment).unwrap();
+        let (link, _) = crate::run::Attachments::split(fragment).unwrap();
         match parse_fragment(&link) {
             Ok(Fragment::Share(share)) => share.log,
             _ => panic!("no link: {fragment}"),
@@ -51,7 +51,7 @@ fn a_preloaded_cluster_is_identical() {
         while host.slice(&|| 0.0) == Next::Now {}
         let run = host.run().unwrap();
         assert!(!run.is_fast_forwarding());
-        (run.cluster.now(), run.cluster.trace_hash())
+        (run.now(), run.cluster().trace_hash())
     };
     assert_eq!(opened(true), opened(false));
 }

@@ -45,7 +45,7 @@ fn a_large_scale_up_shows_its_progress() {
 fn a_seek_out_of_reach_goes_to_the_earliest_time_in_reach() {
     let mut page = open(3);
     let limits = Limits { checkpoint_bytes: 0, replayed_objects: 200 };
-    page.host.run.as_mut().unwrap().past.set_limits(limits);
+    page.host.run.as_mut().unwrap().past_mut().set_limits(limits);
     page.pass(10_000.0);
     page.finish("kubectl scale deployment web -n team-1 --replicas=60");
     page.pass(20_000.0);
@@ -72,8 +72,8 @@ fn a_slow_undo_estimates_its_time_and_can_be_canceled() {
     let mut page = running();
     // No further checkpoint is due, so the undo replays the whole run.
     let run = page.host.run.as_mut().unwrap();
-    run.past.set_limits(Limits { checkpoint_bytes: 0, ..Limits::default() });
-    run.cluster.run_until(Instant::START + Duration::mins(10));
+    run.past_mut().set_limits(Limits { checkpoint_bytes: 0, ..Limits::default() });
+    run.cluster_mut().run_until(Instant::START + Duration::mins(10));
     page.finish("kubectl scale deployment web --replicas=4");
     page.send(Command::Time(TimeCommand::Undo));
     (0..25).for_each(|_| page.run_slow_slice());

@@ -82,7 +82,7 @@ impl Settings {
 fn explore(seed: u64, settings: &Settings) -> Report {
     let mut generator = Generator::new(seed);
     let mut page = LivePage::open(generator.scenario(), &settings.views);
-    let mut until = page.run.cluster.now() + START_UP;
+    let mut until = page.run.now() + START_UP;
     if seed % START_UP_EVERY != START_UP_EVERY - 1 {
         page.skip(START_UP);
     }
@@ -102,8 +102,8 @@ fn explore(seed: u64, settings: &Settings) -> Report {
 
         let has_time_left = page.advance(until);
         let statements = judge(&mut page);
-        let now = page.run.cluster.since_start().0 as f64 / 1e6;
-        let printed = page.run.cluster.take_printed();
+        let now = page.run.cluster().since_start().0 as f64 / 1e6;
+        let printed = page.run.cluster_mut().take_printed();
         if settings.has_log {
             printed.iter().for_each(|output| println!("{output:?}"));
             for Statement { place, id, english, .. } in &statements {
@@ -126,8 +126,8 @@ fn explore(seed: u64, settings: &Settings) -> Report {
             page.focus(&target, |view| {
                 rng_of(view).below(6) < if view.is_inside() { 2 } else { 4 }
             });
-            page.run.cluster.command(command);
-            until = page.run.cluster.now() + generator.next_wait();
+            page.run.cluster_mut().command(command);
+            until = page.run.now() + generator.next_wait();
         }
     }
     report
@@ -137,7 +137,7 @@ fn explore(seed: u64, settings: &Settings) -> Report {
 /// runs, so a statement is false only if it's also false when the user pauses to read it.
 fn judge(page: &mut LivePage) -> Vec<Statement> {
     let judge = |page: &LivePage| {
-        State { api: &page.api, cluster: &page.run.cluster, shown: &page.shown }.judge()
+        State { api: &page.api, cluster: &page.run.cluster(), shown: &page.shown }.judge()
     };
     let statements = judge(page);
     if statements.iter().all(|statement| statement.result.is_ok()) {

@@ -97,10 +97,10 @@ fn a_predicted_effect_depends_on_the_object() {
 #[test]
 fn a_helm_command_that_writes_a_secret_is_shown_up_to_its_values() {
     let page = after(&["helm install db ./db --set password=ZZZ"]);
-    let cluster = &page.host.run.as_ref().expect("a run is open").cluster;
+    let cluster = &page.host.run.as_ref().expect("a run is open").cluster();
 
     let last = cluster.commands().filter(|(.., it)| it.words().starts_with("helm")).last();
-    let quoted = crate::actions::quote(cluster, last.expect("it ran").0, true);
+    let quoted = crate::observe::actions::quote(cluster, last.expect("it ran").0, true);
     assert_eq!(quoted, Some(format!("helm install db ./db --set password={}", editor::MASK)));
 }
 
@@ -118,10 +118,10 @@ fn a_helm_command_keeps_its_flags_and_switches() {
         ("--set a=false --set 'b=Z -Z'", "--set a=false --set *"),
     ] {
         let page = after(&[&format!("helm install db ./db {flags}")]);
-        let cluster = &page.host.run.as_ref().expect("a run is open").cluster;
+        let cluster = &page.host.run.as_ref().expect("a run is open").cluster();
 
         let last = cluster.commands().filter(|(.., it)| it.words().starts_with("helm")).last();
-        let quoted = crate::actions::quote(cluster, last.expect("it ran").0, true);
+        let quoted = crate::observe::actions::quote(cluster, last.expect("it ran").0, true);
         let expected = expected.replace('*', editor::MASK);
         assert_eq!(quoted, Some(format!("helm install db ./db {expected}")));
     }
@@ -132,7 +132,7 @@ fn the_replicas_of_a_workload_share_one_list_of_unread_inputs() {
     let command = r#"command: [sh, -c, "case $HOSTNAME in db-0) exec redis-server --logfile a;; *) exec redis-server --maxclients 9 --logfile a;; esac"]"#;
     let set = STATEFUL_SET.replace("image: redis", &format!("image: redis, {command}"));
     let page = after(&[&set, "kubectl scale statefulset db --replicas=2"]);
-    let cluster = &page.host.run.as_ref().expect("a run is open").cluster;
+    let cluster = &page.host.run.as_ref().expect("a run is open").cluster();
 
     let mut lists = cluster.server().assumptions();
     lists.retain(|it| it.key.name == "db" && it.lists_unread());

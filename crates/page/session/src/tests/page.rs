@@ -51,7 +51,7 @@ impl Page {
     /// Runs slow time slices until the seek finishes, and returns their number.
     pub(crate) fn finish_seek_slowly(&mut self) -> u32 {
         let mut pieces = 0;
-        while self.host.is_seeking() {
+        while self.is_seeking() {
             self.run_slow_slice();
             pieces += 1;
         }
@@ -82,6 +82,10 @@ impl Page {
         all.filter(|item| item.kind == kind && item.name.starts_with(prefix))
             .map(|item| item.state.word.clone())
             .collect()
+    }
+
+    pub(crate) fn is_seeking(&self) -> bool {
+        self.host.run().is_some_and(|run| self.host.state.timeline.is_seeking(run))
     }
 
     pub(crate) fn pods(&self) -> Vec<String> {

@@ -125,13 +125,13 @@ fn a_cluster_without_a_page_has_the_same_list() {
         assert_lists(&text, &page.problems);
 
         let run = page.host.run.as_ref().unwrap();
-        let scenario = run.share_at(&run.cluster).scenario().unwrap();
+        let scenario = run.share_at(run.cluster()).scenario().unwrap();
         let mut cluster = Cluster::new(scenario.config());
         cluster.apply_start(&scenario.manifests).unwrap();
         let mut watcher = ProblemWatcher::new(&mut cluster);
 
-        let [entry, ..] = run.cluster.log() else { panic!("the line is in the log") };
-        for (until, command) in [(entry.at, Some(&entry.command)), (run.cluster.now(), None)] {
+        let [entry, ..] = run.cluster().log() else { panic!("the line is in the log") };
+        for (until, command) in [(entry.at, Some(&entry.command)), (run.now(), None)] {
             while cluster.step_before(until) {
                 watcher.observe(&mut cluster);
             }
@@ -153,7 +153,7 @@ fn the_list_never_enters_the_run() {
     }
 
     // The cluster itself has only a pointer to the list, in any language.
-    let mut cluster = page.host.run.as_ref().unwrap().cluster.clone();
+    let mut cluster = page.host.run.as_ref().unwrap().cluster().clone();
     cluster.command(cluster::Command::Terminal("problems".into()));
     cluster.run_for(Duration::secs(1));
     let text: String = cluster.take_printed().into_iter().map(|output| output.text).collect();

@@ -64,7 +64,7 @@ fn opening_another_run_discards_early_commands() {
 fn a_run_that_is_saved_between_two_events_of_one_instant_replays_the_same() {
     let mut page = running();
     page.run("kubectl scale deployment web --replicas=9");
-    let cluster = &mut page.host.run.as_mut().unwrap().cluster;
+    let cluster = page.host.run.as_mut().unwrap().cluster_mut();
     let end = cluster.now() + Duration::secs(60);
     while cluster.step_before(end) && cluster.next_event() != Some(cluster.now()) {}
     assert_eq!(cluster.next_event(), Some(cluster.now()));
@@ -80,7 +80,7 @@ fn a_run_of_more_than_a_day_is_reported_once_and_kept_as_a_file() {
     page.send(Command::Clock(Clock::Pause));
     page.pass(100.0);
     let late = Instant::START + Duration::secs(24 * 3_600 + 1);
-    page.host.run.as_mut().unwrap().cluster.run_until(late);
+    page.host.run.as_mut().unwrap().cluster_mut().run_until(late);
     let elapsed = TimeMessage::Elapsed { unsaved_until: Some(86_401_000_000) };
     assert_eq!(time_messages(&mut page, 5_000.0), [elapsed, TimeMessage::TooLong]);
     assert_eq!(time_messages(&mut page, 10_000.0), []);

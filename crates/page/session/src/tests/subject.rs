@@ -37,7 +37,7 @@ fn show(page: &mut Page, view: View, focus: Option<&str>) -> String {
         ..subscription
     }]));
     page.pass(300.0);
-    page.host.run().unwrap().views.shown(view).unwrap_or_default()
+    page.host.run().unwrap().views().shown(view).unwrap_or_default()
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn the_subject_is_never_folded_away() {
         let subject = Subject::object(Some(key.into()));
         let shown = [Subscription { subject, ..Subscription::new(view, None) }];
         let (_, board) =
-            super::true_pictures::boards(&page.host.run().unwrap().cluster, &shown).remove(0);
+            super::true_pictures::boards(&page.host.run().unwrap().cluster(), &shown).remove(0);
         let scene = diagram::layout(view, &board, diagram::Size { w: 606.0, h: 352.0 });
         if !scene.items().any(|item| protocol::object_of(&item.key) == key) {
             folded.push((view, key));
@@ -204,7 +204,7 @@ fn the_subject_is_never_folded_away() {
 /// Opens a diagram of the default namespace, and returns whether the worker sends an object.
 fn is_sent(page: &mut Page, view: View, key: &str) -> bool {
     show(page, view, Some("namespace/default"));
-    page.host.run().unwrap().views.drawn(view).any(|item| item.key == key)
+    page.host.run().unwrap().views().drawn(view).any(|item| item.key == key)
 }
 
 #[test]
@@ -257,7 +257,7 @@ fn the_matrix_ranks_the_peers_that_a_policy_allows_after_the_pods_that_it_select
     page.pass(2_000.0);
     show(&mut page, View::NetworkPolicies, None);
 
-    let items = page.host.run().unwrap().views.drawn(View::NetworkPolicies);
+    let items = page.host.run().unwrap().views().drawn(View::NetworkPolicies);
     let mut groups: Vec<_> = items.filter(|item| item.kind == protocol::Kind::Pod).collect();
     groups.sort_by_key(|group| -group.rank);
     assert_eq!([&*groups[0].label, &*groups[1].label], ["db", "client"]);

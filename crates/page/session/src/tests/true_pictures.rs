@@ -19,8 +19,8 @@ use protocol::{ROWS, Subscription, View};
 use scenario::History;
 use viewmodel::Views;
 
-use crate::decisions::{Decisions, Displayed};
-use crate::feed::Feed;
+use crate::observe::decisions::{Decisions, DisplayedBranch};
+use crate::observe::feed::Feed;
 use crate::tests::oracle::api_objects::Api;
 
 /// A large pane, which has the most text.
@@ -123,7 +123,7 @@ pub(crate) fn boards_since(
 
     let past = history::RunHistory::new(earlier, "main");
     let displayed =
-        Displayed { cluster: &mut cluster, feed: &feed, past: &past, branch: past.live() };
+        DisplayedBranch { cluster: &mut cluster, feed: &feed, past: &past, branch: past.live() };
     let (frames, _) = Decisions::default().frame(&mut views, displayed);
     let board_of = |frame| {
         let mut board = Board::default();

@@ -3,8 +3,8 @@
 use api::schema::Ty;
 use protocol::{Clock, Command, Speed, Start, TimeCommand, Value};
 
+use crate::observe::values::{columns, kinds_with, of_column, rows};
 use crate::tests::page::Page;
-use crate::values::{columns, kinds_with, of_column, rows};
 
 /// Opens a file from `content/examples` and runs it for `seconds`.
 pub(crate) fn example(name: &str, seconds: u64) -> Page {

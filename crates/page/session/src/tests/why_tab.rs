@@ -110,9 +110,9 @@ fn a_write_to_a_secret_is_masked_after_its_record_is_gone() {
     // A dry run leaves no record, like a write that is too old to be found.
     let mut page = running();
     page.finish("kubectl create secret generic db --from-literal=pin=ZZZ --dry-run=client");
-    let cluster = &page.host.run.as_ref().expect("a run is open").cluster;
+    let cluster = &page.host.run.as_ref().expect("a run is open").cluster();
 
-    let quoted = crate::actions::quote(cluster, cluster.log().len() as u32, true);
+    let quoted = crate::observe::actions::quote(cluster, cluster.log().len() as u32, true);
     let expected = format!("kubectl create secret generic db --from-literal={}", editor::MASK);
     assert_eq!(quoted, Some(expected));
 }
@@ -122,8 +122,8 @@ fn a_quoted_command_that_is_cut_ends_in_an_ellipsis() {
     let mut page = running();
     let mut quoted = |line: &str| {
         page.finish(line);
-        let cluster = &page.host.run.as_ref().expect("a run is open").cluster;
-        crate::actions::quote(cluster, cluster.log().len() as u32, false).expect("it ran")
+        let cluster = &page.host.run.as_ref().expect("a run is open").cluster();
+        crate::observe::actions::quote(cluster, cluster.log().len() as u32, false).expect("it ran")
     };
 
     let short = "kubectl create configmap short";

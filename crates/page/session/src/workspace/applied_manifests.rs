@@ -21,7 +21,7 @@ impl Workspace {
     #[inline(never)]
     pub(super) fn open_applied_manifests(&mut self, log: &[Entry], run: &Run) {
         // Whoever has files in this run already lacks only what an answer has applied.
-        let answer_start = run.question.as_ref().and_then(|question| question.answer_start());
+        let answer_start = run.question().and_then(|question| question.answer_start());
         let has_files = self.has_tabs() || !self.editor.drafts.is_empty();
         let start = if has_files { answer_start.unwrap_or(log.len()) } else { 0 };
 
@@ -29,7 +29,7 @@ impl Workspace {
         self.open_manifests(&manifests, run);
 
         // An answer opens on the branch without its commands, and each branch has its own drafts.
-        let answer_branch = run.question.as_ref().and_then(|question| question.answer_branch());
+        let answer_branch = run.question().and_then(|question| question.answer_branch());
         self.answer_manifests = answer_branch.map(|branch| (branch, manifests));
 
         // Storing drafts saves the run, which only looking at a link must not do.
@@ -42,7 +42,7 @@ impl Workspace {
     /// Opens an answer's manifests if its branch has just become live for the first time, and
     /// returns them.
     pub(super) fn open_answer_manifests(&mut self, run: &Run) -> Vec<Str> {
-        let due = self.answer_manifests.take_if(|(branch, _)| *branch == run.past.live());
+        let due = self.answer_manifests.take_if(|(branch, _)| *branch == run.past().live());
         let Some((_, manifests)) = due else { return Vec::new() };
 
         self.open_manifests(&manifests, run);

@@ -3,9 +3,9 @@
 use protocol::{Ask, EditorReply, LessonState};
 
 use super::Workspace;
-use crate::conceal::hides_diagnosis;
-use crate::folder::{Folder, Revision};
+use crate::observe::conceal::hides_diagnosis;
 use crate::run::Run;
+use crate::workspace::folder::{Folder, Revision};
 
 /// Files with more bytes than this are validated only on apply, not while typing.
 const TEXT_MAX: usize = 512 * 1024;
@@ -13,7 +13,7 @@ const TEXT_MAX: usize = 512 * 1024;
 impl Workspace {
     /// Returns the reply to a request from the editor.
     pub fn answer(&self, ask: Ask, run: Option<&Run>, lesson: Option<&LessonState>) -> EditorReply {
-        let cluster = run.map(|run| &run.cluster);
+        let cluster = run.map(|run| run.cluster());
 
         match ask {
             Ask::Check { text } if text.len() > TEXT_MAX => EditorReply::Remarks(Vec::new()),

@@ -11,8 +11,8 @@ use scenario::credentials::is_credential_file;
 use scenario::{Origin, Report};
 
 use super::{Workspace, is_kubectl_edit, list_paths};
-use crate::export_review::unnamed::{Presence, Unnamed};
-use crate::saving::Attachments;
+use crate::credentials::unnamed::{Presence, Unnamed};
+use crate::run::Attachments;
 
 impl Workspace {
     /// Attaches the drafts that `live` lacks. Returns a notice about the files that are left out.

@@ -7,8 +7,8 @@ use i18n::t;
 use protocol::FileDraft;
 
 use super::{Workspace, is_kubectl_edit, is_visible};
-use crate::folder::Reach;
 use crate::run::Run;
+use crate::workspace::folder::Reach;
 
 /// The verbs of kubectl and Helm that send files to the cluster.
 const APPLYING_VERBS: [&str; 5] = ["install", "upgrade", "apply", "create", "replace"];
@@ -17,11 +17,11 @@ impl Workspace {
     /// Writes the files that `line` may read, just before it runs. Returns notices about those that
     /// it doesn't get.
     pub fn hand_over(&mut self, line: &str, run: &mut Run) -> Vec<String> {
-        self.due_downloads.iter().for_each(|input| run.cluster.command(input.clone()));
-        crate::downloads::log_examples(line, &mut run.cluster);
+        self.due_downloads.iter().for_each(|input| run.cluster_mut().command(input.clone()));
+        super::examples::log_examples(line, run.cluster_mut());
         self.reconcile(run);
 
-        let reach = Reach::of(line, &run.cluster);
+        let reach = Reach::of(line, run.cluster());
         let mut notices = Vec::new();
         for draft in self.editor.drafts.clone() {
             let path = draft.path.as_str();
@@ -67,7 +67,7 @@ impl Workspace {
 
     /// Returns whether the next command sees a draft instead of the file on the disk.
     pub(super) fn is_due(&self, draft: &FileDraft, run: &Run) -> bool {
-        self.is_autosaved(draft, run) && !self.has_conflict(draft, &run.cluster)
+        self.is_autosaved(draft, run) && !self.has_conflict(draft, run.cluster())
     }
 
     /// Returns whether commands see a draft that wasn't saved. They don't while one waits for its editor.
@@ -82,19 +82,20 @@ impl Workspace {
         let Some(draft) = self.editor.drafts.iter_mut().find(|draft| draft.path == path) else {
             return;
         };
-        run.cluster.command(Input::File { name: path.into(), text: draft.text.as_str().into() });
+        run.cluster_mut()
+            .command(Input::File { name: path.into(), text: draft.text.as_str().into() });
 
         // A copy of the past is discarded after the command, and a write can fail.
-        let is_on_disk = run.cluster.read_file(path).as_deref() == Some(draft.text.as_str());
-        draft.is_written = is_on_disk && run.suspended.is_none() && !is_kubectl_edit(path);
+        let is_on_disk = run.cluster().read_file(path).as_deref() == Some(draft.text.as_str());
+        draft.is_written = is_on_disk && run.is_live() && !is_kubectl_edit(path);
     }
 
     /// Writes a draft because the user asked for it, unless it has a conflict.
     pub(super) fn save(&mut self, path: &str, run: &mut Run) {
-        let Some(draft) = self.draft(path).filter(|_| run.suspended.is_none()) else { return };
-        if !draft.is_written && !self.has_conflict(draft, &run.cluster) {
+        let Some(draft) = self.draft(path).filter(|_| run.is_live()) else { return };
+        if !draft.is_written && !self.has_conflict(draft, run.cluster()) {
             // Events with the same timestamp come first, as they will in a replay.
-            run.cluster.run_until(run.cluster.now());
+            run.finish_instant();
             self.write(path, run);
         }
         self.editor.drafts.retain(|draft| draft.path != path || !draft.is_written);
@@ -111,17 +112,17 @@ impl Workspace {
 
     /// Writes the drafts of the files that are part of the run already, without a command.
     pub fn write_shared_drafts(&mut self, run: &mut Run) {
-        if run.suspended.is_some() {
+        if !run.is_live() {
             return;
         }
 
         // Events with the same timestamp come first, as they will in a replay.
-        run.cluster.run_until(run.cluster.now());
+        run.finish_instant();
         self.reconcile(run);
 
         let ignored = self.ignored_files("", run);
         for draft in self.editor.drafts.clone() {
-            let is_shared = !self.is_own(&draft) || run.cluster.read_file(&draft.path).is_some();
+            let is_shared = !self.is_own(&draft) || run.cluster().read_file(&draft.path).is_some();
             let is_ignored = ignored.contains(&Str::from(draft.path.as_str()));
             if is_shared && !is_ignored && self.is_due(&draft, run) {
                 self.write(&draft.path, run);
@@ -143,19 +144,19 @@ impl Workspace {
     /// draft whose edits were overwritten.
     pub(super) fn reconcile(&mut self, run: &Run) {
         self.follow_branch(run);
-        if run.suspended.is_some() {
+        if !run.is_live() {
             return;
         }
 
         for mut draft in std::mem::take(&mut self.editor.drafts) {
-            let saved = self.saved(&draft.path, &run.cluster);
+            let saved = self.saved(&draft.path, run.cluster());
             let is_saved = saved.as_ref() == Some(&draft.text);
             if is_saved && !draft.is_written && !is_kubectl_edit(&draft.path) {
                 continue;
             }
 
             if !is_saved && draft.is_written {
-                if has_edits_of(&draft, saved.as_deref(), &run.cluster) {
+                if has_edits_of(&draft, saved.as_deref(), run.cluster()) {
                     continue;
                 }
                 draft.is_written = false;
@@ -171,8 +172,8 @@ impl Workspace {
     pub fn for_completion(&self, line: &str, run: &Run) -> Option<Cluster> {
         let word = line.rsplit([' ', '=', '<', '>']).next()?;
         let (directory, start) = word.split_at(word.rfind('/').map_or(0, |at| at + 1));
-        let typed = format!("{}/{start}", run.cluster.terminal_path(directory));
-        let prefix = typed.strip_prefix(&(run.cluster.terminal_path("~") + "/"))?;
+        let typed = format!("{}/{start}", run.cluster().terminal_path(directory));
+        let prefix = typed.strip_prefix(&(run.cluster().terminal_path("~") + "/"))?;
 
         // One file is enough to make its directory appear.
         let mut entries = BTreeSet::new();
@@ -180,10 +181,10 @@ impl Workspace {
         for path in self.files(run).keys() {
             let entry = path.strip_prefix(prefix).and_then(|rest| rest.split('/').next());
             if entry.is_some_and(|entry| entries.insert(entry.to_owned()))
-                && run.cluster.read_file(path).is_none()
+                && run.cluster().read_file(path).is_none()
             {
                 let file = Input::File { name: path.clone(), text: "".into() };
-                copy.get_or_insert_with(|| run.cluster.clone()).command(file);
+                copy.get_or_insert_with(|| run.cluster().clone()).command(file);
             }
         }
         copy

@@ -9,9 +9,9 @@ use protocol::{
 };
 
 use super::Workspace;
-use crate::feed::micros;
-use crate::folder::Folder;
+use crate::observe::feed::micros;
 use crate::run::Run;
+use crate::workspace::folder::Folder;
 
 impl Workspace {
     /// Returns the empty workspace of the run that boots next.
@@ -27,7 +27,7 @@ impl Workspace {
 
     /// Adds the stored files to whatever was opened while they loaded. Adds the commands that
     /// need an open run to `waiting`.
-    pub(super) fn restore(
+    pub fn restore(
         &mut self,
         run_number: u32,
         stored: StoredFiles,
@@ -89,7 +89,7 @@ impl Workspace {
                 (!carried.folders.is_empty() || !carried.editor.drafts.is_empty())
                     .then_some(carried)
             }
-            Command::Scene(_) if run.scene.is_some() => self.typed_drafts(run),
+            Command::Scene(_) if run.plays_scene() => self.typed_drafts(run),
             Command::Lesson(LessonCommand::Again) => Some(self.at_start_of_step(run)),
             Command::Lesson(_)
             | Command::Author(AuthorCommand::Record | AuthorCommand::AddStep) => Some(self.clone()),
@@ -115,14 +115,14 @@ impl Workspace {
             is_restored: self.is_restored,
             ..Workspace::default()
         };
-        carried.left_behind.insert(run.past.live(), drafts);
+        carried.left_behind.insert(run.past().live(), drafts);
         Some(carried)
     }
 
     /// Returns the workspace without the current step's edits to the lesson's files.
     fn at_start_of_step(&self, run: &Run) -> Workspace {
         let mut reset = self.clone();
-        let Some(lesson) = &run.branch_state.session else { return reset };
+        let Some(lesson) = run.lesson() else { return reset };
         let step_file = lesson.state(run.live().now()).file;
 
         reset.editor.drafts.retain(|draft| {
@@ -172,12 +172,12 @@ impl Workspace {
     }
 
     /// Switches to the drafts of the live branch. A new branch starts with those of its time.
-    pub(super) fn follow_branch(&mut self, run: &Run) {
-        let live = run.past.live();
+    pub fn follow_branch(&mut self, run: &Run) {
+        let live = run.past().live();
         let Some(left) = self.branch.replace(live).filter(|left| *left != live) else { return };
 
         self.other_branches.insert(left, self.editor.clone());
-        self.other_branches.retain(|branch, _| run.past.branch(*branch).is_some());
+        self.other_branches.retain(|branch, _| run.past().branch(*branch).is_some());
 
         let mut drafts = self.editor.drafts.clone();
         match self.other_branches.remove(&live) {
@@ -231,7 +231,7 @@ impl Workspace {
     /// Keeps the drafts that a new branch takes over from the branch `left`.
     fn start_branch(&mut self, left: BranchId, run: &Run) {
         // Undo takes back an action on the cluster, not what was typed since.
-        let is_undo = run.undone.last() == Some(&left);
+        let is_undo = run.undone().last() == Some(&left);
         let mut drafts = std::mem::take(&mut self.editor.drafts);
         drafts.retain(|draft| {
             is_undo

@@ -14,8 +14,8 @@ impl Workspace {
     /// Opens an object's file at the field that makes the object fail, if that is known.
     #[inline(never)]
     pub(super) fn open_problem(&mut self, key: &str, run: &Run) -> Option<String> {
-        let place = FieldRef::read(&run.cluster, key, "").ok()?;
-        let chain = diagnosis::findings(&run.cluster, &place);
+        let place = FieldRef::read(run.cluster(), key, "").ok()?;
+        let chain = diagnosis::findings(run.cluster(), &place);
         let inputs = diagnosis::root_failure(&chain).map_or(&[][..], |failure| &failure.inputs);
 
         let mut fields = Vec::new();
@@ -33,7 +33,7 @@ impl Workspace {
     /// the object's first line. Returns the notice of [`Workspace::open_file_of`].
     #[inline(never)]
     pub(super) fn open_object(&mut self, key: &str, fields: &[Path], run: &Run) -> Option<String> {
-        let place = FieldRef::read(&run.cluster, key, "").ok()?;
+        let place = FieldRef::read(run.cluster(), key, "").ok()?;
         let notice = self.open_file_of(key, &place, run);
 
         let path = self.editor.front.clone();
@@ -47,7 +47,7 @@ impl Workspace {
     /// Opens the file that matches an object, or else the one named after it. That one is brought up to
     /// date unless the user's text would be lost, in which case this returns a notice.
     fn open_file_of(&mut self, key: &str, place: &FieldRef, run: &Run) -> Option<String> {
-        let object = Authored::of(&place.get(&run.cluster)?);
+        let object = Authored::of(&place.get(run.cluster())?);
         let source = ListingSource {
             current: Some(object.clone()),
             other: Some(object.clone()),
@@ -90,7 +90,7 @@ impl Workspace {
     /// Returns the paths and contents of the files that may hold an object.
     pub fn files_naming(&self, place: &FieldRef, run: &Run) -> Vec<(Str, Str)> {
         // While a draft differs from the object, the file on the disk can still match.
-        let files = self.files(run).into_iter().chain(run.cluster.home_files());
+        let files = self.files(run).into_iter().chain(run.cluster().home_files());
         let yaml = files.filter(|(path, _)| path.ends_with(".yaml") || path.ends_with(".yml"));
         yaml.filter(|(_, text)| text.contains(place.kind.kind) && text.contains(&*place.key.name))
             .collect()

@@ -12,9 +12,9 @@ use scenario::credentials::is_credential_file;
 use shell::files::{is_placeholder, placeholder};
 
 use super::Workspace;
-use crate::export_review::has_credentials;
-use crate::folder::Reach;
+use crate::credentials::has_credentials;
 use crate::run::Run;
+use crate::workspace::folder::Reach;
 
 /// The part of the run's future that the last trial has covered.
 #[derive(Clone, Default)]
@@ -44,21 +44,21 @@ impl Workspace {
         let mut until = Instant(i64::MAX);
         if !files.is_empty() {
             let was_used: Vec<bool> =
-                self.folders.iter().map(|folder| folder.is_used(&run.cluster)).collect();
-            let trial = run.cluster.try_files(input, &files);
+                self.folders.iter().map(|folder| folder.is_used(run.cluster())).collect();
+            let trial = run.cluster().try_files(input, &files);
             until = trial.until;
             let read_notices = self.write_used(line, &files, trial, run);
 
             for (folder, was_used) in self.folders.iter().zip(was_used) {
-                if !was_used && folder.is_used(&run.cluster) {
-                    notices.extend(folder.ignored_notice(line, &run.cluster));
+                if !was_used && folder.is_used(run.cluster()) {
+                    notices.extend(folder.ignored_notice(line, run.cluster()));
                 }
             }
             notices.extend(read_notices);
         }
 
-        let log_length = run.cluster.log().len() + input_count;
-        self.covered = Covered { line: line.into(), log_length, from: run.cluster.now(), until };
+        let log_length = run.cluster().log().len() + input_count;
+        self.covered = Covered { line: line.into(), log_length, from: run.now(), until };
         notices
     }
 
@@ -76,17 +76,17 @@ impl Workspace {
     pub fn hand_over_ahead(&mut self, run: &mut Run) -> (Option<Instant>, Vec<String>) {
         let has_private_files =
             !self.folders.is_empty() || self.editor.drafts.iter().any(|draft| draft.is_private);
-        let is_live = run.suspended.is_none() && run.replay.is_empty();
-        if !has_private_files || !is_live || !run.cluster.has_running_commands() {
+        let is_live = run.is_live() && run.replay().is_empty();
+        if !has_private_files || !is_live || !run.cluster().has_running_commands() {
             return (None, Vec::new());
         }
 
         let Covered { log_length, from, until, .. } = self.covered;
-        let now = run.cluster.now();
+        let now = run.now();
         let mut notices = Vec::new();
-        if log_length != run.cluster.log().len() || !(from..until).contains(&now) {
+        if log_length != run.cluster().log().len() || !(from..until).contains(&now) {
             // Events with the same timestamp come first, as they will in a replay.
-            run.cluster.run_until(now);
+            run.cluster_mut().run_until(now);
             notices = self.hand_over_private(&self.covered.line.clone(), None, run);
         }
         (Some(self.covered.until), notices)
@@ -96,7 +96,7 @@ impl Workspace {
     pub(super) fn private_files(&self, line: &str, run: &Run) -> BTreeMap<Str, Str> {
         let mut files = BTreeMap::new();
         for folder in &self.folders {
-            files.extend(folder.unused_files(&run.cluster));
+            files.extend(folder.unused_files(run.cluster()));
         }
 
         // The original of an edited file may have something that the user removed on purpose.
@@ -118,7 +118,7 @@ impl Workspace {
             return Vec::new();
         }
         let home = self.files(run);
-        self.folders.iter().flat_map(|folder| folder.ignored(&home, line, &run.cluster)).collect()
+        self.folders.iter().flat_map(|folder| folder.ignored(&home, line, run.cluster())).collect()
     }
 
     /// Writes what a trial has used of `files`. Returns notices about unexpected reads.
@@ -129,10 +129,10 @@ impl Workspace {
         trial: FileTrial,
         run: &mut Run,
     ) -> Vec<String> {
-        let reach = Reach::of(line, &run.cluster);
-        let on_disk = run.cluster.home_files();
+        let reach = Reach::of(line, run.cluster());
+        let on_disk = run.cluster().home_files();
         for name in trial.directories {
-            run.cluster.command(Input::File { name, text: Str::new() });
+            run.cluster_mut().command(Input::File { name, text: Str::new() });
         }
 
         let mut indirect = Vec::new();
@@ -145,16 +145,16 @@ impl Workspace {
             if file_use != FileUse::Unused
                 && let Some(input) = execute_bit(name, text, run)
             {
-                run.cluster.command(input);
+                run.cluster_mut().command(input);
                 scripts.push(path);
             }
 
             if file_use == FileUse::Read {
-                match is_draft {
-                    true => self.write(path, run),
-                    false => {
-                        run.cluster.command(Input::File { name: name.clone(), text: text.clone() });
-                    }
+                if is_draft {
+                    self.write(path, run);
+                } else {
+                    run.cluster_mut()
+                        .command(Input::File { name: name.clone(), text: text.clone() });
                 }
 
                 if is_credential_file(path) && !reach.names(path) && has_credentials(path, text) {
@@ -165,13 +165,13 @@ impl Workspace {
             } else if file_use != FileUse::Unused {
                 let text = Str::from(placeholder(text));
                 if on_disk.get(name).is_none_or(|old| is_placeholder(old) && *old != text) {
-                    run.cluster.command(Input::File { name: name.clone(), text });
+                    run.cluster_mut().command(Input::File { name: name.clone(), text });
                 }
             }
 
             if file_use == FileUse::Replaced
                 && is_draft
-                && run.suspended.is_none()
+                && run.is_live()
                 && let Some(draft) = self.take_draft(path)
             {
                 // The disk won't match this base, so the editor asks which version to keep.
@@ -191,7 +191,7 @@ impl Workspace {
 /// Returns the input that has to precede a private script's first arrival on the disk.
 pub(super) fn execute_bit(name: &Str, text: &str, run: &Run) -> Option<Input> {
     let text = cluster::executable_placeholder(text)?;
-    (!run.cluster.has_had_file(name)).then(|| Input::File { name: name.clone(), text })
+    (!run.cluster().has_had_file(name)).then(|| Input::File { name: name.clone(), text })
 }
 
 #[cfg(test)]

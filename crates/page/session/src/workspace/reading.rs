@@ -3,13 +3,13 @@
 //! A repository's file is downloaded when it's first asked for. The browser stores it beside the
 //! run, and it enters the log only if a command reads it.
 
-use base::{BTreeMap, BTreeSet, Str};
+use base::{BTreeMap, BTreeSet, Str, Url};
 use cluster::Checkout;
-use cluster::download::{DownloadError, Fetch, Listing};
+use cluster::download::{DownloadError, Fetch, Listing, Resource};
+use i18n::t;
 use protocol::{FileMessage, Message};
 
 use super::Workspace;
-use crate::downloads::explain;
 use crate::run::Run;
 
 /// A file of a folder.
@@ -125,7 +125,7 @@ impl Workspace {
     pub(super) fn fetched(&self, name: &str) -> Fetched {
         match self.repositories.files.get(name) {
             Some(Ok(text)) => Fetched::Text(text.to_string()),
-            Some(Err(error)) => Fetched::Failed(explain(name, *error)),
+            Some(Err(error)) => Fetched::Failed(explain_download(name, *error)),
             None => Fetched::Pending,
         }
     }
@@ -154,7 +154,7 @@ impl Workspace {
             self.note_folders_changed();
         }
 
-        let awaited = run.cluster.awaited_download(&self.editor.front);
+        let awaited = run.cluster().awaited_download(&self.editor.front);
         if let Some(name) = awaited.filter(|name| self.fetched(name) == Fetched::Pending) {
             self.request_file(name);
         }
@@ -219,4 +219,23 @@ impl Workspace {
     pub(crate) fn take_unstored_files(&mut self) -> Option<Message> {
         Some(Message::Files(FileMessage::StoreDownloads(self.repositories.unstored.take()?)))
     }
+}
+
+/// Says why a resource couldn't be downloaded, in the interface language.
+pub(crate) fn explain_download(resource: &str, error: DownloadError) -> String {
+    let url = Resource::parse(resource).url();
+    let (state, status, minutes) = match error {
+        DownloadError::Status(status) => ("status".into(), status, None),
+        DownloadError::RateLimited { minutes } => ("limited".into(), 0, minutes),
+        DownloadError::Throttled { minutes } => ("throttled".into(), 0, minutes),
+        _ => (error.code(), 0, None),
+    };
+    let retry = match minutes {
+        Some(minutes) => t!("download-retry-in", minutes = u32::from(minutes)),
+        None => t!("download-retry-later").into(),
+    };
+
+    let host = Url::parse(url).address;
+    let reason = t!("download-reason", state, host, status = u32::from(status), retry);
+    t!("download-failed", url, reason)
 }

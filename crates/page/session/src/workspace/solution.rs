@@ -66,8 +66,8 @@ impl Workspace {
     /// Compares the current step's solution with the files as the editor shows them.
     #[inline(never)]
     pub(super) fn show_solution(&mut self, run: &Run) -> Option<Message> {
-        let lesson = run.branch_state.session.as_ref()?;
-        let mut cluster = run.cluster.clone();
+        let lesson = run.lesson()?;
+        let mut cluster = run.cluster().clone();
         for draft in self.editor.drafts.iter().filter(|draft| !is_kubectl_edit(&draft.path)) {
             if let Some(text) = self.read(&draft.path, run) {
                 plan::write(&mut cluster, &draft.path, &text);
@@ -129,7 +129,7 @@ impl Workspace {
     /// with them. A file that the learner has edited stays as it is.
     #[inline(never)]
     pub(super) fn fill_in_skipped_manifest(&mut self, run: &Run) {
-        let Some(lesson) = &run.branch_state.session else { return };
+        let Some(lesson) = run.lesson() else { return };
         let Some((step_file, manifest)) = lesson.skipped_manifest() else { return };
 
         let (files, starters) = (self.files(run), &lesson.scenario().files);

@@ -70,7 +70,7 @@ impl Workspace {
         let mut notices = Vec::new();
         for (name, text) in files.above(block) {
             let current =
-                self.read(&course::saved_path(&run.cluster, name), run).unwrap_or_default();
+                self.read(&course::saved_path(run.cluster(), name), run).unwrap_or_default();
             if current.trim() != text.trim() && files.may_replace(name, &current) {
                 let notice = self.replace(name, text.into(), run);
                 notices.push(notice.unwrap_or_else(|| t!("tutorial-file-saved", name)));
@@ -82,7 +82,7 @@ impl Workspace {
     /// Opens a file that a chapter shows, under the name that its commands use. Returns a notice if
     /// that replaces other contents, which move to a backup.
     pub(super) fn replace(&mut self, name: &str, text: String, run: &Run) -> Option<String> {
-        let path = course::saved_path(&run.cluster, name);
+        let path = course::saved_path(run.cluster(), name);
         let earlier = self.read(&path, run);
         self.open(&path);
         if earlier.as_ref() == Some(&text) {
@@ -91,7 +91,7 @@ impl Workspace {
 
         // A draft that is based on the disk's version has no conflict with it.
         self.take_draft(&path);
-        let saved = self.saved(&path, &run.cluster);
+        let saved = self.saved(&path, run.cluster());
         self.edit(&path, saved.as_deref().unwrap_or_default(), text, run).is_private =
             saved.is_none();
 
@@ -122,7 +122,7 @@ impl Workspace {
         let present = files.keys().filter_map(|path| path.strip_prefix(&prefix)).map(String::from);
 
         let is_awaited =
-            |path: &String| run.cluster.awaited_download(&format!("{prefix}{path}")).is_some();
+            |path: &String| run.cluster().awaited_download(&format!("{prefix}{path}")).is_some();
         let remote = self.folder_paths(folder).into_iter().filter(is_awaited);
 
         present.chain(remote).collect::<BTreeSet<_>>().into_iter().collect()

@@ -1,13 +1,14 @@
 //! Tells the page what the editor shows, and what to store with the run.
 
+use base::BTreeMap;
 use course::TextKind;
 use helm::Files;
 use i18n::t;
 use protocol::{EditorState, FileMessage, FileView, LessonState, Message, ShownFile};
 
 use super::{Fetched, Workspace, is_visible, numbered};
-use crate::folder::Folder;
-use crate::run::{OutputTarget, Run};
+use crate::run::Run;
+use crate::workspace::folder::Folder;
 
 /// What an empty editor offers outside lessons.
 const STARTER: &str = include_str!("starter.yaml");
@@ -45,8 +46,14 @@ impl Workspace {
         std::mem::take(&mut self.sent.is_outdated)
     }
 
-    /// Catches up with the run and the lesson. Returns the view, if it has changed.
-    pub fn update_view(&mut self, run: &Run, lesson: Option<&LessonState>) -> Option<Message> {
+    /// Catches up with the run and the lesson. Returns the view, if it has changed. `commands` has the
+    /// page's IDs of the running commands, by shell session.
+    pub fn update_view(
+        &mut self,
+        run: &Run,
+        lesson: Option<&LessonState>,
+        commands: &BTreeMap<usize, u32>,
+    ) -> Option<Message> {
         self.reconcile(run);
         self.follow_repositories(run);
         if let Some(log) = self.link_log.take()
@@ -54,8 +61,8 @@ impl Workspace {
         {
             self.open_applied_manifests(&log, run);
         }
-        if run.suspended.is_none() {
-            self.follow_waiting_commands(run);
+        if run.is_live() {
+            self.follow_waiting_commands(run, commands);
             lesson.into_iter().for_each(|lesson| self.follow_step(lesson, run));
         }
 
@@ -91,7 +98,7 @@ impl Workspace {
     }
 
     fn view(&mut self, run: &Run) -> FileView {
-        let disk = run.cluster.home_files();
+        let disk = run.cluster().home_files();
         let has_changed = disk != self.sent.disk || self.stored_editor() != self.sent.editor;
         self.sent.disk = disk;
 
@@ -113,7 +120,7 @@ impl Workspace {
 
         let path = &self.editor.front;
         let draft = self.draft(path).filter(|draft| !draft.is_written);
-        let download = match run.cluster.awaited_download(path).map(|name| self.fetched(name)) {
+        let download = match run.cluster().awaited_download(path).map(|name| self.fetched(name)) {
             Some(Fetched::Pending) => Some(t!("download-pending").into()),
             Some(Fetched::Failed(message)) => Some(message),
             _ => None,
@@ -123,7 +130,7 @@ impl Workspace {
         // Apply installs a folder as a whole, but a course's labs don't belong together.
         let folder = self.folder_of(path).map(|folder| folder.name.clone());
         let text = self.read(path, run).unwrap_or_default();
-        let lesson = run.branch_state.session.as_ref();
+        let lesson = run.lesson();
 
         // A lesson's own files are for its tasks.
         let is_task = lesson.is_some() && !path.contains('/');
@@ -138,9 +145,9 @@ impl Workspace {
             tutorial,
             callouts: lesson.map(|lesson| lesson.callouts(path, &text)).unwrap_or_default(),
             text,
-            saved: self.saved(path, &run.cluster),
+            saved: self.saved(path, run.cluster()),
             has_conflict: !is_locked
-                && draft.is_some_and(|draft| self.has_conflict(draft, &run.cluster)),
+                && draft.is_some_and(|draft| self.has_conflict(draft, run.cluster())),
             is_locked,
             is_scene,
             download,
@@ -156,7 +163,7 @@ impl Workspace {
 
     /// Returns the file that the editor offers while none is open.
     pub(super) fn new_file(&self, run: &Run) -> ShownFile {
-        let (name, text) = match run.branch_state.session {
+        let (name, text) = match run.lesson() {
             Some(_) => ("new.yaml", ""),
             None => ("hello.yaml", STARTER),
         };
@@ -167,17 +174,15 @@ impl Workspace {
 
     /// Notes which commands no longer wait for their editor, such as after Ctrl-C, and which do
     /// again, as after a reload.
-    fn follow_waiting_commands(&mut self, run: &Run) {
-        let is_running = |id: &u32| {
-            run.running_commands.values().any(|target| *target == OutputTarget::Line(*id))
-        };
+    fn follow_waiting_commands(&mut self, run: &Run, commands: &BTreeMap<usize, u32>) {
+        let is_running = |id: &u32| commands.values().any(|running| running == id);
         for program in self.programs.values_mut() {
             program.command = program.command.filter(is_running);
         }
 
-        for (running, _) in run.cluster.running_lines() {
+        for (running, _) in run.cluster().running_lines() {
             if let Some(program) = running.edited_file.and_then(|path| self.programs.get_mut(&path))
-                && let Some(OutputTarget::Line(id)) = run.running_commands.get(&running.session)
+                && let Some(id) = commands.get(&running.session)
             {
                 program.command.get_or_insert(*id);
             }

@@ -2,7 +2,7 @@
 
 use protocol::{Command, FROM, Start, StoredFiles, TextNode, TutorialCommand, TutorialMessage};
 
-use crate::downloads::mock::{Network, Student};
+use crate::downloads::testing::{Network, Student};
 use crate::tests::compat::f2b31c35::link;
 use crate::tests::compat::f14bd5c7;
 
@@ -104,7 +104,7 @@ fn check_course_of_f14bd5c7(address: &str, network: &mut Network) {
     assert_eq!(chapters.iter().map(|chapter| &*chapter.path).collect::<Vec<_>>(), CHAPTERS);
     assert_eq!(CHAPTERS.map(|path| network.count(path)), [1, 0, 0]);
 
-    let scenario = student.page.host.run().unwrap().scenario_text();
+    let scenario = student.page.host.run().unwrap().origin().file();
     assert!(scenario.contains("platform: kind"), "{scenario}");
     assert_eq!(student.run("cat ~/course/.config/.berths", network), "free=4\n");
 }

@@ -46,7 +46,7 @@ fn opened(start: Start) -> Page {
 }
 
 fn origin(page: &Page) -> Origin {
-    page.host.run().unwrap().origin.clone()
+    page.host.run().unwrap().origin().clone()
 }
 
 /// Returns the names of the variants of [`Export`], which Serde lists when it meets an unknown one.
@@ -98,7 +98,7 @@ fn shares(page: &mut Page) -> Vec<(String, String)> {
 
 /// Returns the run as earlier releases stored a long one, with the lesson's file in it.
 fn stored_with_file(page: &Page) -> String {
-    let share = page.host.run().unwrap().kept();
+    let share = page.host.run().unwrap().to_saved_share();
     let origin = Origin::File(share.origin.file().into());
     Report::of(&Share { origin, ..share }, "old").unwrap().write()
 }
@@ -133,7 +133,7 @@ fn pictures(page: &Page) -> Vec<Export> {
         let markup = svg(&scene, &board.answer, STYLE);
         Export::Rendering { markup, text: svg_text(&scene, &board.answer) }
     };
-    let boards = true_pictures::boards(&page.host.run().unwrap().cluster, &views);
+    let boards = true_pictures::boards(&page.host.run().unwrap().cluster(), &views);
     boards.into_iter().map(picture).collect()
 }
 

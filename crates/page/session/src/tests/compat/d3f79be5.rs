@@ -49,7 +49,7 @@ fn stored_run(key: &str) -> (Start, StoredFiles) {
 fn a_backup_and_a_stored_run_keep_their_branches_bookmark_output_and_draft() {
     let (start, files) = stored_run("");
     for mut page in [run_file("branches-run.txt"), with_files(start, files)] {
-        let annotations = page.host.run().unwrap().annotations.clone().expect("it has output");
+        let annotations = page.host.state.storage.annotations().cloned().expect("it has output");
         assert_eq!(annotations.bookmarks.len(), 1);
         assert!(annotations.terminal_text().contains("red blue\n"));
 
@@ -269,7 +269,7 @@ fn a_cluster_address_opens_the_end_of_its_stage() {
     ] {
         let mut page = Page::open(Start::Share(link(name)));
         check(&mut page, command, output);
-        assert!(page.host.run().unwrap().scene.is_none());
+        assert!(page.host.state.scene.is_none());
     }
 }
 

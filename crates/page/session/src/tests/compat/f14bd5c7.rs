@@ -107,7 +107,7 @@ fn diagram_names_open_the_same_diagrams() {
     ] {
         let page = Page::open(Start::Share(link(name)));
         let run = page.host.run().expect(name);
-        assert_eq!(run.show.as_ref().map(|show| show.view), Some(view));
+        assert_eq!(run.first_diagram().map(|show| show.view), Some(view));
         assert_eq!(View::named(name), Some(view));
     }
 }

@@ -46,7 +46,7 @@ impl Page {
 
     /// Returns the number of successful requests from each workload over the next seconds.
     fn requests(&self) -> BTreeMap<String, u32> {
-        let mut cluster = self.host.run().unwrap().cluster.clone();
+        let mut cluster = self.host.run().unwrap().cluster().clone();
         cluster.run_for(Duration::secs(5));
 
         let mut counts = BTreeMap::new();
@@ -91,7 +91,7 @@ fn check_together(page: &mut Page, examples: &[(View, Example)]) {
         let focus = page.board.focus.as_deref().filter(|_| !example.focus.is_empty());
         assert!(focus.is_none_or(|key| key.contains("/orrery-")), "{view:?}: {focus:?}");
 
-        let cluster = &page.host.run().unwrap().cluster;
+        let cluster = &page.host.run().unwrap().cluster();
         tally.add("example", true_pictures::check_board(cluster, *view, &page.board));
     }
 

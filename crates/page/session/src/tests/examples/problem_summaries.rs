@@ -7,7 +7,7 @@ use viewmodel::Views;
 
 use super::problems::{apply, open};
 use super::{Page, fits};
-use crate::feed::{ClusterFacts, Feed};
+use crate::observe::feed::{ClusterFacts, Feed};
 
 fn running() -> Page {
     let mut page = open("");
@@ -53,7 +53,7 @@ fn no_diagram_gives_away_a_problem_that_a_lesson_withholds() {
         "{apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: {app: wbe}, ports: [{port: 80}]}}",
     );
     page.until(Duration::secs(30));
-    let mut cluster = page.host.run().unwrap().cluster.clone();
+    let mut cluster = page.host.run().unwrap().cluster().clone();
     let (mut feed, mut views) = (Feed::open(&mut cluster), Views::default());
     let shown = [View::Cluster, View::Application, View::Namespace];
     views.subscribe(&shown.map(|view| Subscription::new(view, None)));

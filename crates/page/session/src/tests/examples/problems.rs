@@ -5,7 +5,7 @@ use protocol::{Command, Fault, View};
 
 use super::summaries::app;
 use super::{Page, fits};
-use crate::feed::{ClusterFacts, Feed};
+use crate::observe::feed::{ClusterFacts, Feed};
 
 const HEALTHY: &str = "The cluster matches the desired state.";
 
@@ -634,7 +634,7 @@ fn a_key_that_has_been_added_is_no_longer_called_missing() {
     expect(&mut page, "… | Deployment web | …has no key user…");
 
     page.run(r#"kubectl patch secret db -p '{"stringData":{"user":"b"}}'"#).unwrap();
-    let cluster = &page.host.run().unwrap().cluster;
+    let cluster = &page.host.run().unwrap().cluster();
     let report = diagnosis::problems::scan(cluster, &diagnosis::problems::Watchlist::of(cluster));
     let cause = report.problems[0].explain(cluster).unwrap();
     assert!(cause.contains("the kubelet will try again"), "{cause}");

@@ -25,8 +25,8 @@ use scenario::{History, Scenario, parse_span};
 use viewmodel::Views;
 
 use super::{Header, STEP, each, fits};
-use crate::decisions::{Decisions, Displayed};
-use crate::feed::{ClusterFacts, Feed};
+use crate::observe::decisions::{Decisions, DisplayedBranch};
+use crate::observe::feed::{ClusterFacts, Feed};
 
 /// Maximum number of "Why?" queries allowed to reach the root cause.
 const CLICKS_MAX: usize = 3;
@@ -130,10 +130,11 @@ impl Watched {
 
     /// Returns the summary of the scenario's diagram.
     fn says(&mut self, scenario: &Scenario) -> Answer {
-        let shown = crate::run::show(scenario.view.as_ref().expect("the file has a view"));
+        let shown =
+            crate::run::subscription_of(scenario.view.as_ref().expect("the file has a view"));
         self.views.subscribe(&[shown.expect("there is such a diagram")]);
         let (feed, past, branch) = (&self.feed, &self.past, self.past.live());
-        let displayed = Displayed { cluster: &mut self.cluster, feed, past, branch };
+        let displayed = DisplayedBranch { cluster: &mut self.cluster, feed, past, branch };
         let (mut frames, _) = Decisions::default().frame(&mut self.views, displayed);
         frames.remove(0).answer.expect("the first frame has one")
     }

@@ -6,7 +6,7 @@ use protocol::{Key, Subscription, View};
 use scenario::{History, Rehearsal};
 use viewmodel::Views;
 
-use crate::feed::{ClusterFacts, Feed};
+use crate::observe::feed::{ClusterFacts, Feed};
 
 /// How long it takes until a fault counts as a problem.
 const SETTLING_TIME: Duration = Duration::secs(60);

@@ -12,8 +12,9 @@ use viewmodel::Infra;
 use super::api_objects::Api;
 use super::generator::pick;
 use super::messages::mark_messages;
-use crate::feed::infra;
+use crate::observe::feed::infra;
 use crate::run::Run;
+use crate::view::inspector::Inspector;
 
 /// The longest time between two states while nothing but the clock changes.
 const QUIET_MAX: Duration = Duration::secs(15);
@@ -38,6 +39,7 @@ const INSPECTED: &[&str] = &[
 
 /// A run, its objects, and what the page shows of it.
 pub struct LivePage {
+    inspector: Inspector,
     pub run: Run,
     pub api: Api,
     pub shown: Shown,
@@ -69,24 +71,25 @@ impl LivePage {
     pub fn open(scenario: String, views: &[View]) -> LivePage {
         mark_messages();
         let mut run = Run::new(&Start::File(scenario)).unwrap_or_else(|error| panic!("{error}"));
-        run.feed.skips_trials = true;
+        run.feed_mut().skips_trials = true;
 
         let subscriptions: Vec<_> = views.iter().map(|it| Subscription::new(*it, None)).collect();
-        run.views.subscribe(&subscriptions);
+        run.views_mut().subscribe(&subscriptions);
         LivePage {
-            api: Api::read(&run.cluster),
+            api: Api::read(run.cluster()),
             shown: Shown::default(),
             subscriptions,
             machines: Machines::default(),
-            drawn_at: run.cluster.now(),
+            drawn_at: run.now(),
+            inspector: Inspector::default(),
             run,
         }
     }
 
     /// Runs for a time, without looking at the states on the way.
     pub fn skip(&mut self, span: Duration) {
-        self.run.cluster.run_for(span);
-        self.api.update(&self.run.cluster);
+        self.run.cluster_mut().run_for(span);
+        self.api.update(self.run.cluster());
         self.draw();
     }
 
@@ -95,8 +98,8 @@ impl LivePage {
     pub fn advance(&mut self, until: Instant) -> bool {
         let stop = until.min(self.drawn_at + QUIET_MAX);
         while !self.has_changed() {
-            if !self.run.cluster.step_before(stop) {
-                self.run.cluster.run_until(stop);
+            if !self.run.cluster_mut().step_before(stop) {
+                self.run.cluster_mut().run_until(stop);
                 self.draw();
                 return stop < until;
             }
@@ -106,7 +109,7 @@ impl LivePage {
     }
 
     fn has_changed(&mut self) -> bool {
-        let cluster = &self.run.cluster;
+        let cluster = self.run.cluster();
         let machines = Machines {
             infra: infra(cluster),
             running_pods: cluster.pods_running(),
@@ -120,31 +123,32 @@ impl LivePage {
     /// Draws what a paused page shows. While the clock runs, whatever no object records may be as old
     /// as the diagram's interval between redraws.
     pub fn pause(&mut self) {
-        self.run.views.catch_up();
+        self.run.views_mut().catch_up();
         // A large diagram's changes are spread over several frames.
         while self.draw() {}
     }
 
     /// Returns whether any item has changed.
     fn draw(&mut self) -> bool {
-        let LivePage { run, api, shown, .. } = self;
-        api.keep_records(&run.cluster);
-        run.past.keep(&run.cluster);
+        let LivePage { run, api, shown, inspector, .. } = self;
+        api.keep_records(run.cluster());
+        run.keep_every_checkpoint();
         run.drain();
 
-        let (frames, _) = run.frame(run.past.live());
+        let (frames, _) = run.frame(run.past().live());
         let has_changed = frames.iter().any(|frame| !frame.ops.is_empty());
         for frame in frames {
             shown.boards.entry(frame.view).or_default().apply(&frame);
         }
-        if let Some(problems) = run.views.take_problems() {
+        if let Some(problems) = run.views_mut().take_problems() {
             shown.problems = problems;
         }
-        let cursors = run.views.cursors();
+        let cursors = run.views().cursors();
         shown.decisions = cursors.filter_map(|it| Some((it.view, it.shown.clone()?))).collect();
 
-        shown.inspected = run.inspect(run.inspected_problem().as_ref()).filter(|it| !it.gone);
-        self.drawn_at = run.cluster.now();
+        shown.inspected =
+            inspector.inspect(inspector.problem(run).as_ref(), run).filter(|it| !it.gone);
+        self.drawn_at = run.now();
         has_changed
     }
 
@@ -153,14 +157,14 @@ impl LivePage {
         for subscription in self.subscriptions.iter_mut().filter(|it| turns(it.view)) {
             subscription.focus = Some(key.into());
         }
-        self.run.views.subscribe(&self.subscriptions);
+        self.run.views_mut().subscribe(&self.subscriptions);
     }
 
     /// Selects a random object for the inspector.
     pub fn inspect(&mut self, rng: &mut Rng) {
         let objects = INSPECTED.iter().flat_map(|kind| self.api.all(kind));
         let objects: Vec<_> = objects.filter(|object| !object.is_system()).collect();
-        self.run.inspected = pick(rng, &objects).map(|object| object.key.clone());
+        self.inspector.select(pick(rng, &objects).map(|object| object.key.clone()));
     }
 
     /// Turns a diagram to another of its objects, or to its default. A system object is rarely chosen.
@@ -174,7 +178,7 @@ impl LivePage {
             keys.retain(|key| self.api.get(key).is_some_and(|object| !object.is_system()));
         }
         subscription.focus = pick(rng, &keys).map(|key| key.to_string());
-        self.run.views.subscribe(&self.subscriptions);
+        self.run.views_mut().subscribe(&self.subscriptions);
     }
 }
 
@@ -183,7 +187,7 @@ fn a_paused_page_lists_the_problems_of_that_moment() {
     let mut page = LivePage::open(super::Generator::new(0).scenario(), &[]);
     page.skip(super::START_UP);
     let line = "kubectl set selector service web app=other";
-    page.run.cluster.command(cluster::Command::Terminal(line.into()));
+    page.run.cluster_mut().command(cluster::Command::Terminal(line.into()));
 
     // The Service becomes a problem after three seconds, which is between two scans.
     page.skip(Duration::millis(2_600));

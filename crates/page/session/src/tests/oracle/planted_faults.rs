@@ -25,13 +25,13 @@ impl Sample {
     }
 
     fn after(mut self, line: &str) -> Sample {
-        self.0.run.cluster.command(Command::Terminal(line.into()));
+        self.0.run.cluster_mut().command(Command::Terminal(line.into()));
         self.0.skip(Duration::secs(20));
         self
     }
 
     fn errors(&self, shown: &Shown) -> Vec<String> {
-        let state = State { api: &self.0.api, cluster: &self.0.run.cluster, shown };
+        let state = State { api: &self.0.api, cluster: &self.0.run.cluster(), shown };
         state.judge().into_iter().filter_map(|statement| statement.result.err()).collect()
     }
 

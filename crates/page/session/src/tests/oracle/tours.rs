@@ -66,11 +66,11 @@ fn check(cluster: &str, view: View, focus: Option<&str>, steps: Vec<Step>, wante
     let mut shown = BTreeSet::new();
     for (command, seconds) in steps {
         let description = format!("  after {command:?}\n");
-        page.run.cluster.command(command);
+        page.run.cluster_mut().command(command);
 
-        let until = page.run.cluster.now() + Duration::secs(seconds);
-        while page.run.cluster.now() < until {
-            page.advance(until.min(page.run.cluster.now() + LOOK_EVERY));
+        let until = page.run.now() + Duration::secs(seconds);
+        while page.run.now() < until {
+            page.advance(until.min(page.run.now() + LOOK_EVERY));
             let statements = judge(&mut page);
             shown.extend(statements.iter().map(|statement| statement.id.clone()));
             report.add(statements, || description.clone());

@@ -16,7 +16,7 @@ struct Sample {
 impl Sample {
     /// Returns the Deployment diagram of three ready Pods.
     fn new() -> Sample {
-        let mut cluster = Run::default_cluster().cluster;
+        let mut cluster = Run::default_cluster().cluster().clone();
         cluster.run_for(Duration::secs(40));
         let (_, board) = boards(&cluster, &[Subscription::new(View::Deployment, None)]).remove(0);
         Sample { cluster, board }

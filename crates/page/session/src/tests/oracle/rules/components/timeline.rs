@@ -12,7 +12,7 @@ use network::{HopKind, IpAddr, Outcome};
 use protocol::{Item, Kind, Model};
 
 use super::names;
-use crate::feed::instant;
+use crate::observe::feed::instant;
 use crate::tests::oracle::claim::{Check, Claim, Rule, ensure};
 
 pub const RULES: &[Rule] = &[

@@ -1,0 +1,537 @@
+//! Feeds the view model from a cluster: object changes, writes, requests and component status.
+
+use std::ops::Range;
+
+use api::coordination::v1::Lease;
+use api::core::v1::{Event, PersistentVolume, PersistentVolumeClaim, Pod, ServiceAccount};
+use api::evidence::Topic;
+use api::object::Key;
+use api::wire::{Change as WatchChange, Trigger, WatchEvent, WatchSpec};
+use api::{Kind as _, KindInfo};
+use apiserver::WatchId;
+use apiserver::ledger::WriteRecord;
+use base::{BTreeMap, Instant};
+use cluster::{Body, Cluster, ComponentKind, MemberState, Process};
+use diagnosis::verdict::Connectivity;
+use diagnosis::{inside, problems};
+use kubelet::LifecycleEvent;
+use network::Family;
+use protocol::{Answer, Kind, View};
+use viewmodel::{Component, Facts, HistorySnapshot, Infra, Machine, Source, Usage, Views, Write};
+
+use scenario::History;
+
+use crate::observe::source::{ClusterSource, LOOK_BACK};
+
+/// Maximum number of writes animated per update.
+const WRITES_MAX: usize = 64;
+
+/// iptables rules are rendered only up to `SERVICES_MAX` Services, and at most `RULES_MAX` are
+/// shown.
+const SERVICES_MAX: usize = 300;
+const RULES_MAX: usize = 12;
+
+/// The Gateway API group. Its custom resources are watched once their CRDs are installed.
+const GATEWAYS: &str = "gateway.networking.k8s.io";
+
+/// The watches on a cluster. They are also valid for its clones.
+#[derive(Clone, Default)]
+pub struct Feed {
+    /// Each watched kind and its watch.
+    watches: Vec<(&'static KindInfo, WatchId)>,
+    /// The number of watches on built-in kinds, which come first.
+    built_in: usize,
+    /// The watch on Events.
+    events: Option<WatchId>,
+    /// The API server's CRD change counter at the last discovery.
+    definitions: u64,
+    revision: i64,
+    /// The cache key of `rules`: the Service and kube-proxy's sync count.
+    printed: Option<(Key, u64)>,
+    rules: Vec<String>,
+    /// The fixes that were tried on forks.
+    trials: std::cell::RefCell<diagnosis::fixes::Trials>,
+    /// Whether no fix is tried or offered, for tests that draw thousands of broken states.
+    #[cfg(test)]
+    pub(crate) skips_trials: bool,
+}
+
+impl Feed {
+    /// Opens the watches. Existing objects arrive as `Added` events.
+    pub fn open(cluster: &mut Cluster) -> Feed {
+        let mut feed = Feed { revision: cluster.server().revision(), ..Feed::default() };
+        // Lessons also check ServiceAccounts. Objects are shared with the API server, so watching one
+        // costs only a pointer.
+        for kind in viewmodel::drawn_kinds().into_iter().chain([ServiceAccount::INFO]) {
+            feed.follow(cluster, kind);
+        }
+        feed.built_in = feed.watches.len();
+
+        feed.events = cluster.watch(WatchSpec::all(Event::INFO));
+        feed.discover(cluster);
+        feed
+    }
+
+    /// Sets what shows that the repairs in the next frames work.
+    pub fn set_proof(&mut self, proof: diagnosis::fixes::Proof) {
+        self.trials.get_mut().set_proof(proof);
+    }
+
+    fn follow(&mut self, cluster: &mut Cluster, kind: &'static KindInfo) {
+        if self.watches.iter().all(|(followed, _)| followed.kind != kind.kind) {
+            self.watches.extend(cluster.watch(WatchSpec::all(kind)).map(|watch| (kind, watch)));
+        }
+    }
+
+    /// Starts watching any newly installed custom kinds that diagrams draw.
+    fn discover(&mut self, cluster: &mut Cluster) {
+        let changes = cluster.server().definition_changes();
+        if std::mem::replace(&mut self.definitions, changes) == changes {
+            return;
+        }
+        for kind in cluster.server().custom_kinds() {
+            let wanted = viewmodel::DEFINED.iter().any(|(name, _)| *name == kind.kind);
+            if kind.group == GATEWAYS && wanted {
+                self.follow(cluster, kind);
+            }
+        }
+    }
+
+    /// Returns a feed for a copy of the cluster at an earlier time, when custom kinds may not have
+    /// been watched yet.
+    pub fn of_copy(&self) -> Feed {
+        let watches = self.watches.iter().take(self.built_in).copied().collect();
+        Feed { watches, definitions: 0, ..self.clone() }
+    }
+
+    /// Returns the watches that every checkpoint has.
+    pub fn initial_watches(&self) -> impl Iterator<Item = WatchId> {
+        self.watches.iter().take(self.built_in).map(|(_, watch)| *watch).chain(self.events)
+    }
+
+    /// Resets the views to `cluster`'s current state, discarding pending watch events.
+    pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: HistorySnapshot) {
+        self.discover(cluster);
+        for watch in self.watches.iter().map(|(_, watch)| *watch).chain(self.events) {
+            cluster.take_watched(watch);
+        }
+        let kinds = self.watches.iter().map(|(kind, _)| *kind);
+        let list = |kind| {
+            let list = cluster.server().list(&WatchSpec::all(kind));
+            list.map(|list| list.items).unwrap_or_default()
+        };
+        let lists = kinds.map(|kind| (kind.kind, list(kind))).collect();
+        views.turn(cluster.now(), lists, memory);
+        views.set_infra(infra(cluster));
+        self.revision = cluster.server().revision();
+    }
+
+    /// Forwards all pending changes to the views and the object history.
+    pub fn drain(&mut self, cluster: &mut Cluster, views: &mut Views, history: &mut History) {
+        self.discover(cluster);
+        self.drain_watches(cluster, views, history);
+        self.drain_writes(cluster, views);
+        drain_requests(cluster, views);
+        drain_pod_events(cluster, views);
+
+        views.pass(cluster.now());
+        views.set_infra(infra(cluster));
+        self.rules(cluster, views);
+    }
+
+    /// Forwards the changes of objects in the order of their revisions, and then the new Events.
+    fn drain_watches(&self, cluster: &mut Cluster, views: &mut Views, history: &mut History) {
+        let now = cluster.now();
+        let mut events: Vec<WatchEvent> = Vec::new();
+        for (_, watch) in &self.watches {
+            events.extend(cluster.take_watched(*watch));
+        }
+        base::sort::by_key(&mut events, |event| event.revision);
+
+        for event in &events {
+            let at = cluster.server().cause_of(event.revision).map_or(now, |record| record.time);
+            views.change(at, event);
+            if event.change != WatchChange::Bookmark {
+                history.note(at, event);
+            }
+        }
+
+        for event in self.events.map(|watch| cluster.take_watched(watch)).unwrap_or_default() {
+            if event.change == WatchChange::Added
+                && let Some(item) = event.object.get()
+            {
+                let record = cluster.server().cause_of(event.revision);
+                views.event(record.map_or(now, |record| record.time), item);
+            }
+        }
+    }
+
+    /// Forwards the writes since the last call, oldest first.
+    fn drain_writes(&mut self, cluster: &Cluster, views: &mut Views) {
+        let fresh: Vec<Write> = cluster
+            .server()
+            .writes()
+            .take_while(|record| record.revision > self.revision)
+            .take(WRITES_MAX)
+            .map(write)
+            .collect();
+        for write in fresh.iter().rev() {
+            views.write(write);
+        }
+        self.revision = cluster.server().revision();
+    }
+}
+
+/// Forwards the requests that Pods and external clients have sent.
+fn drain_requests(cluster: &mut Cluster, views: &mut Views) {
+    for request in cluster.take_request_records() {
+        match request.from {
+            Some((namespace, name)) => {
+                views.request(request.at, &Key::new(namespace, name), &request.trace);
+            }
+            None => views.visit(request.at, &request.trace),
+        }
+    }
+}
+
+/// Forwards what the kubelets report about probes and terminating Pods.
+fn drain_pod_events(cluster: &mut Cluster, views: &mut Views) {
+    for event in cluster.take_pod_events() {
+        let pod = Key::new(event.pod.0, event.pod.1);
+        match event.what {
+            LifecycleEvent::Asked => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Asked),
+            LifecycleEvent::Closed => {
+                views.passes(event.at, &pod, viewmodel::LifecycleEvent::Closed)
+            }
+            LifecycleEvent::Gone => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Gone),
+            LifecycleEvent::Probed(item) => views.probed(event.at, &pod, &probed(item)),
+        }
+    }
+}
+
+/// Converts the kubelet's probe result to the view model's type.
+fn probed(item: kubelet::Probed) -> viewmodel::Probed {
+    let kubelet::Probed { container, probe, good, fatal, every } = item;
+    let probe = match probe {
+        kubelet::Probe::Startup => viewmodel::Probe::Started,
+        kubelet::Probe::Liveness => viewmodel::Probe::Alive,
+        kubelet::Probe::Readiness => viewmodel::Probe::Ready,
+    };
+    viewmodel::Probed { container, probe, good, fatal, every }
+}
+
+/// Gives the view model access to component state that isn't stored in API objects.
+pub struct ClusterFacts<'a>(pub &'a Feed, pub &'a Cluster);
+
+impl Facts for ClusterFacts<'_> {
+    fn why(&self, kind: &'static KindInfo, key: &Key) -> Option<Answer> {
+        let source = ClusterSource(self.1);
+        let object = source.object(kind, key)?;
+        Some(viewmodel::explain(&source, &object))
+    }
+
+    fn unbound_reason(&self, claim: &Key) -> Option<String> {
+        let claim = ClusterSource(self.1).object(PersistentVolumeClaim::INFO, claim)?;
+        let record = diagnosis::lookup::latest(self.1, &claim, Topic::Status, "")?;
+        Some(record.evidence.message.to_string())
+    }
+
+    fn fixes(&self, kind: &'static KindInfo, key: &Key) -> Vec<protocol::Help> {
+        let ClusterFacts(feed, cluster) = self;
+        #[cfg(test)]
+        if feed.skips_trials {
+            return Vec::new();
+        }
+        let object = cluster.server().get(kind, &key.namespace, &key.name);
+        object.map(|object| feed.trials.borrow_mut().fixes(cluster, &object)).unwrap_or_default()
+    }
+
+    fn try_repair(&self, repair: diagnosis::fixes::Repair) -> Option<String> {
+        let ClusterFacts(feed, cluster) = self;
+        #[cfg(test)]
+        if feed.skips_trials {
+            return None;
+        }
+        feed.trials.borrow_mut().command(cluster, repair)
+    }
+
+    fn problems(&self, watchlist: &problems::Watchlist) -> problems::Report {
+        problems::scan(self.1, watchlist)
+    }
+
+    fn cause_of(&self, problem: &problems::Problem) -> Option<String> {
+        problem.explain(self.1)
+    }
+
+    fn missing_object(&self, problem: &problems::Problem) -> Option<diagnosis::FieldRef> {
+        problem.missing_object(self.1)
+    }
+
+    fn assumptions(&self) -> Vec<viewmodel::Assumption> {
+        let all = self.1.server().assumptions().into_iter().cloned();
+        all.map(|one| viewmodel::Assumption { kind: one.kind, key: one.key, message: one.message })
+            .collect()
+    }
+
+    fn tries(&self, calls: &[network::Call], egress: bool) -> Vec<network::Trace> {
+        self.1.try_requests(calls, egress)
+    }
+
+    fn connectivity(&self, service: &api::core::v1::Service, clients: &[Key]) -> Connectivity {
+        Connectivity::of(self.1, service, clients)
+    }
+
+    fn is_allowed(
+        &self,
+        subject: &api::rbac::v1::Subject,
+        request: api::authorization::v1::ResourceAttributes,
+    ) -> Option<bool> {
+        diagnosis::is_allowed(self.1, subject, request)
+    }
+
+    fn endpoint_removed_at(
+        &self,
+        node: &str,
+        to: network::SocketAddr,
+        pod: network::IpAddr,
+    ) -> Option<Instant> {
+        match &self.1.process(ComponentKind::KubeProxy, "")?.body {
+            Body::Proxy(proxy) => proxy.endpoint_removed_at(node, to, pod),
+            _ => None,
+        }
+    }
+
+    fn write(&self, revision: i64) -> Option<Write> {
+        self.1.server().cause_of(revision).map(write)
+    }
+
+    fn writes(&self, within: &Range<Instant>, most: usize) -> Vec<Write> {
+        let records = self.1.server().writes().take(LOOK_BACK);
+        let item = records.take_while(|record| record.time >= within.start).filter(|record| {
+            record.time < within.end && !matches!(record.kind.kind, "Event" | "Lease")
+        });
+        item.take(most).map(write).collect()
+    }
+
+    fn objects_of(&self, kind: &str) -> Vec<api::Object> {
+        let Some(kind) = kind_named(kind) else { return Vec::new() };
+        ClusterSource(self.1).select(kind, "", &Default::default())
+    }
+
+    fn custom_objects(&self) -> Vec<api::Object> {
+        let (kinds, source) = (self.1.server().custom_kinds(), ClusterSource(self.1));
+        kinds.into_iter().flat_map(|kind| source.select(kind, "", &Default::default())).collect()
+    }
+
+    fn certificate(&self, secret: &Key) -> Option<network::Certificate> {
+        self.1.certificate_in(secret)
+    }
+
+    fn rules(&self, service: &Key) -> &[String] {
+        let Feed { printed, rules, .. } = self.0;
+        let same = printed.as_ref().is_some_and(|(printed, _)| printed == service);
+        if same { rules } else { &[] }
+    }
+
+    fn stored(&self, volume: &str) -> Option<u64> {
+        self.1.stored_on(volume)
+    }
+
+    fn container(&self, pod: &Pod, name: &str) -> Option<inside::RunningContainer<'_>> {
+        inside::RunningContainer::find(self.1, pod, name)
+    }
+
+    fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {
+        inside::files_on(self.1, volume, node)
+    }
+
+    fn files_left_behind(&self, volume: &PersistentVolume) -> Option<inside::LeftBehind> {
+        inside::files_left_behind(self.1, volume)
+    }
+
+    fn lease_renewed(&self, node: &str) -> Option<Instant> {
+        let lease = self.1.server().get(Lease::INFO, "kube-node-lease", node)?;
+        Some(lease.get::<Lease>()?.spec.renew_time?.instant())
+    }
+
+    fn written_by_user(&self, object: &api::Object) -> Option<Instant> {
+        let key = Key::of(object.meta());
+        let write = crate::observe::actions::writes(self.1)
+            .find(|write| write.kind == object.info() && write.key == key);
+        write.map(|write| write.time)
+    }
+
+    fn last_action(&self) -> Option<Instant> {
+        let number = self.1.effects().keys().next_back()?;
+        Some(self.1.log().get(*number as usize - 1)?.at)
+    }
+
+    fn is_closed(&self, pod: &Pod, port: u16) -> bool {
+        diagnosis::lookup::is_closed(self.1, pod, port)
+    }
+
+    fn usage(&self, node: &str) -> BTreeMap<Key, Usage> {
+        let ClusterFacts(_, cluster) = self;
+        let mut pods: BTreeMap<Key, Usage> = BTreeMap::new();
+        let process =
+            cluster.process(ComponentKind::Kubelet, node).filter(|_| cluster.has_power(node));
+        if let Some(Body::Kubelet(kubelet)) = process.map(|process| &process.body) {
+            for one in kubelet.stats(cluster.now()) {
+                let pod = pods.entry(Key::new(one.namespace, one.pod)).or_default();
+                pod.cpu += one.rate.max(0) as u64;
+                pod.memory += one.memory.max(0) as u64;
+            }
+        }
+        pods
+    }
+}
+
+impl Feed {
+    /// Renders the displayed Service's iptables rules again if kube-proxy has synced since the last
+    /// call.
+    fn rules(&mut self, cluster: &Cluster, views: &mut Views) {
+        let Some(service) = views.service_shown() else { return };
+        let proxy = cluster.process(ComponentKind::KubeProxy, "").map(|process| &process.body);
+        let Some(Body::Proxy(proxy)) = proxy else { return };
+        let state = (service.clone(), proxy.publications());
+        if self.printed.as_ref() == Some(&state) {
+            return;
+        }
+        let node = cluster.processes().iter().find(|p| matches!(p.body, Body::Kubelet(_)));
+        let node = node.map(|process| process.node.clone()).unwrap_or_default();
+        let few = proxy.rules(&node).services() <= SERVICES_MAX;
+        let tables = proxy.view(&node).filter(|_| few);
+        let rules = tables.map(|tables| rules_about(service, &tables.save(Family::V4)));
+        self.rules = rules.unwrap_or_default();
+        self.printed = Some(state);
+        views.refresh(View::Service);
+    }
+}
+
+/// Returns a Service's rules from `iptables-save` output, without their comments.
+fn rules_about(service: &Key, saved: &str) -> Vec<String> {
+    let name = format!("\"{}/{}", service.namespace, service.name);
+    let about = |line: &&str| {
+        let rest = line.split_once(&name).map(|(_, rest)| rest);
+        line.starts_with("-A") && rest.is_some_and(|rest| rest.starts_with(['"', ':', ' ']))
+    };
+    let lines = saved.lines().filter(about);
+    lines.take(RULES_MAX).map(viewmodel::bare).collect()
+}
+
+/// Returns the newest API version of a kind.
+pub fn kind_named(kind: &str) -> Option<&'static KindInfo> {
+    api::KINDS.iter().copied().rfind(|info| info.kind == kind)
+}
+
+/// Converts the API server's record of a write to the view model's type.
+pub fn write(record: &WriteRecord) -> Write {
+    Write {
+        revision: record.revision,
+        kind: record.kind,
+        key: record.key.clone(),
+        verb: record.verb,
+        actor: record.cause.actor.clone(),
+        trigger: record.cause.trigger,
+        by_hand: matches!(record.cause.trigger, Trigger::Command(_)),
+        is_restore: record.is_restore(),
+        at: record.time,
+    }
+}
+
+/// Returns which components and nodes are running and connected.
+pub fn infra(cluster: &Cluster) -> Infra {
+    // Thousands of processes can be kubelets, so search the others separately.
+    let others =
+        cluster.processes().iter().filter(|process| !matches!(process.body, Body::Kubelet(_)));
+    let others: Vec<&Process> = others.collect();
+    let replicas = |component| others.iter().filter(move |process| process.component == component);
+    let runs = |component| replicas(component).map(|process| process.running).reduce(|a, b| a || b);
+
+    let is_server_running = cluster.api_server_state().is_listening();
+    let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", is_server_running)];
+    let members = cluster.etcd_members();
+    if members.is_empty() {
+        parts.push(status_of(Kind::Etcd, "etcd", !cluster.is_etcd_stopped()))
+    } else {
+        parts.extend(members.iter().map(member))
+    }
+    for (component, kind) in [
+        (ComponentKind::ControllerManager, Kind::ControllerManager),
+        (ComponentKind::Scheduler, Kind::Scheduler),
+        (ComponentKind::CloudControllerManager, Kind::CloudControllerManager),
+    ] {
+        parts.extend(runs(component).map(|running| status_of(kind, component.as_str(), running)));
+    }
+    let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
+    parts.extend(provider.map(|(name, answers)| status_of(Kind::Provider, name, answers)));
+
+    let proxies = replicas(ComponentKind::KubeProxy).next();
+    let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
+        Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
+        _ => false,
+    };
+    let mut machines = BTreeMap::new();
+    for process in cluster.processes() {
+        // A kubelet without a node name belongs to a terminated VM.
+        if !matches!(process.body, Body::Kubelet(_)) || process.node.is_empty() {
+            continue;
+        }
+        let machine = Machine {
+            powered: cluster.has_power(&process.node),
+            joined: !process.link.is_partitioned(),
+            kubelet: process.running,
+            kube_proxy: proxies.map(|proxy| proxy.running && !is_stopped(&process.node)),
+        };
+        if machine != Machine::default() {
+            machines.insert(process.node.clone(), machine);
+        }
+    }
+    Infra { parts, machines }
+}
+
+fn status_of(kind: Kind, name: &str, running: bool) -> Component {
+    Component { kind, name: name.into(), running, member: None }
+}
+
+fn member(state: &MemberState) -> Component {
+    let component = status_of(Kind::Etcd, ComponentKind::Etcd(state.id).as_str(), state.running);
+    Component {
+        member: Some(viewmodel::Member { leads: state.leads, joined: !state.cut }),
+        ..component
+    }
+}
+
+/// Converts an instant to microseconds since the cluster started.
+pub fn micros(at: Instant) -> u64 {
+    (at - Instant::START).0.max(0) as u64
+}
+
+/// Converts microseconds since the cluster started to an instant.
+pub fn instant(at: u64) -> Instant {
+    Instant(Instant::START.0.saturating_add_unsigned(at))
+}
+
+/// Returns the total and failed counts of the requests from Pods and from outside the cluster.
+pub fn request_counts(cluster: &Cluster) -> protocol::Requests {
+    let (all, lost) = cluster.asked();
+    protocol::Requests { all, lost }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn selects_only_the_rules_of_the_named_service() {
+        let saved = "\
+-A KUBE-SERVICES -d 10.96.0.7/32 -m comment --comment \"default/web cluster IP\" -j KUBE-SVC-A
+-A KUBE-SERVICES -d 10.96.0.8/32 -m comment --comment \"default/web-2 cluster IP\" -j KUBE-SVC-B
+-A KUBE-SVC-A -m comment --comment \"default/web:http -> 10.244.1.2:80\" -j KUBE-SEP-A
+";
+        assert_eq!(
+            rules_about(&Key::new("default", "web"), saved),
+            ["-A KUBE-SERVICES -d 10.96.0.7/32 -j KUBE-SVC-A", "-A KUBE-SVC-A -j KUBE-SEP-A"]
+        );
+    }
+}
