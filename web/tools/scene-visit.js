@@ -1,6 +1,7 @@
 // @ts-check
 // Does everything that a scene offers: its stages, its handles and its chapter's task.
 
+import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { subscription } from "./visitor.js";
 import { load } from "./yaml.js";
@@ -19,8 +20,6 @@ const SCENE_SPEED = 4;
 const EFFECT_SPEED = 200, EFFECT_MS = 400;
 /** The virtual time until the Pods of a failed node have been replaced. */
 export const EVICTION_US = 370_000_000;
-/** `protocol::Handle::INPUT`. */
-const INPUT = "\0";
 
 /**
  * Plays each stage of the open scene, and then presses the handles at the end of each. Returns how many it pressed.
@@ -167,7 +166,7 @@ function handlesOf(visitor) {
  * @param {{ key: string, name: string, namespace: string }} item
  */
 function deleteHandle({ key, name, namespace }) {
-  return { kind: "Delete", program: "Kubectl", words: ["delete", key.split("/")[0], name], namespace, effect: "Run" };
+  return { kind: "Delete", target: "", label: "", program: "Kubectl", words: ["delete", key.split("/")[0], name], namespace, effect: "Run" };
 }
 
 /**
@@ -181,6 +180,7 @@ function activate(visitor, handle) {
   if (Fault) worker.send({ Fault });
   for (const input of inputsFor(handle.effect)) {
     const line = commandLine(handle, input);
+    if (!line) continue;
     if (Slide) for (const Preview of [line, undefined]) visitor.sendAndWait({ Decision: { Preview } });
     worker.send({ Terminal: { Run: { id: 1, line } } });
     visitor.annotate();
@@ -215,28 +215,16 @@ function inputsFor({ Fault, Slide, Edit }) {
   if (!Edit) return [""];
 
   const value = Edit.value || (Edit.syntax.endsWith("Labels") ? "app=web" : "web");
-  return [value, `${value}1`].map((/** @type {string} */ text) => {
-    if (Edit.syntax === "JsonLabels") return JSON.stringify(Object.fromEntries(text.split(",").map((pair) => pair.trim().split("="))));
-    const isString = Edit.syntax === "JsonString" || (Edit.syntax === "JsonPort" && !/^\d+$/.test(text));
-    return isString ? JSON.stringify(text) : text;
-  });
+  return [value, `${value}1`];
 }
 
 /**
- * Follows `protocol::Handle::command`.
- * @param {{ program: any, words: string[], namespace: string }} handle
+ * Returns the line that the page would run, or an empty string if it would reject the input.
+ * @param {object} handle A `protocol::Handle`.
  * @param {string} input
  */
-function commandLine({ program, words, namespace }, input) {
-  const fill = (/** @type {string} */ word) => shellWord(word.replaceAll(INPUT, () => input));
-  const filled = words.map(fill);
-  if (namespace && namespace !== "default") filled.splice(words.includes("--") ? words.indexOf("--") : words.length, 0, "-n", namespace);
-
-  const line = `${program === "Curl" ? "curl" : "kubectl"} ${filled.join(" ")}`;
-  return program.KubectlReading ? `echo ${fill(program.KubectlReading)} | ${line}` : line;
-}
-
-/** @param {string} word */
-function shellWord(word) {
-  return /^[\w./:=,@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+function commandLine(handle, input) {
+  const program = process.env.ORRERY_HANDLE_COMMAND;
+  if (!program) throw new Error("ORRERY_HANDLE_COMMAND isn't set; run this script through `cargo xtask build` or `cargo xtask size`");
+  return execFileSync(program, [JSON.stringify(handle), input], { encoding: "utf8" });
 }

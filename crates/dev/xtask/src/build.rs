@@ -30,7 +30,7 @@ use crate::licenses::{self, Artifact};
 use crate::{process, sources, tools};
 
 pub use binaries::{for_node, has_compiled, node_package};
-pub use split::worker_manifest;
+pub use split::{HANDLE_COMMAND_VARIABLE, build_handle_command, worker_manifest};
 
 /// Lets the page load only its own files, and fetch those that the user opens from an address.
 /// Nothing inline is allowed except style attributes.

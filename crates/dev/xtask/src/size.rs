@@ -101,10 +101,12 @@ pub fn check() -> Result<()> {
 
 /// Plays the visits on all cores, and returns what `visit.js` prints for each.
 fn play(dist: &Path, addresses: &[String], explores: bool) -> Result<Vec<Value>> {
+    let handle_command = build::build_handle_command()?;
     let lines = Mutex::new(Vec::new());
     process::in_shards(|shard, shards| {
         let mut node = process::command("node");
         node.arg("web/tools/visit.js").arg(dist).arg("--manifest").arg(build::worker_manifest());
+        node.env(build::HANDLE_COMMAND_VARIABLE, &handle_command);
         node.args(explores.then_some("--explore"));
         let output = process::output(node.args(addresses.iter().skip(shard).step_by(shards)))?;
         lines.lock().expect("no shard panics").extend(output.lines().map(str::to_owned));

@@ -24,6 +24,15 @@ pub fn worker_manifest() -> PathBuf {
     process::target_dir().join("worker.json")
 }
 
+/// The variable in which `web/tools/scene-visit.js` gets the path of the `handle-command` program.
+pub const HANDLE_COMMAND_VARIABLE: &str = "ORRERY_HANDLE_COMMAND";
+
+/// Builds the `handle-command` program, and returns its path.
+pub fn build_handle_command() -> Result<PathBuf> {
+    process::run(&mut process::cargo(["build", "--quiet", "-p", "handle-command"]))?;
+    Ok(process::target_dir().join("debug/handle-command"))
+}
+
 /// Runs `wasm-split` on files in a scratch directory.
 pub struct Splitter<'a> {
     tool: &'a Path,
@@ -74,9 +83,11 @@ impl<'a> Splitter<'a> {
     fn split_worker(&self) -> Result<Files> {
         self.run("instrument", &["worker_bg.wasm", "instrumented-cold.wasm"])?;
         self.run("sizes", &["worker_bg.wasm", "sizes.json"])?;
+        let handle_command = build_handle_command()?;
         process::in_shards(|shard, shards| {
             let args = [shard.to_string(), shards.to_string()];
-            process::run(self.script("profile-common.js").args(args))
+            let mut script = self.script("profile-common.js");
+            process::run(script.args(args).env(HANDLE_COMMAND_VARIABLE, &handle_command))
         })?;
         process::run(&mut self.script("plan-modules.js"))?;
 

@@ -83,6 +83,7 @@ const LAYERS: &[(&str, u8)] = &[
     ("mutation", 7),
     ("course", 7),
     ("wasm-split", 9),
+    ("handle-command", 9),
     ("guest-web", 9),
     ("session", 9),
     ("worker", 10),
@@ -142,6 +143,7 @@ const FORMATS: &[(&str, &[&str])] = &[
             "headless",
             "orrery",
             "xtask",
+            "handle-command",
         ],
     ),
 ];
