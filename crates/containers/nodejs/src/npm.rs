@@ -30,7 +30,7 @@ const FIRST_NODEJS_WITH_NPM_7: u32 = 15;
 
 /// A command line of npm or Yarn.
 #[derive(Default)]
-struct Invocation<'a> {
+struct NpmCall<'a> {
     is_yarn: bool,
     command: &'a str,
     operands: Vec<&'a str>,
@@ -51,7 +51,7 @@ pub fn run(
     files: &mut Files<'_>,
     gap_notes: &mut String,
 ) -> Result<ProgramAction, String> {
-    let line = Invocation::parse(ask.words);
+    let line = NpmCall::parse(ask.words);
     let directory = line.directory(&ask.process.cwd);
     let run_script = |name, args, files: &Files<'_>| {
         Project::find(&directory, files)?.run_script(name, args, &line, ask.last, files)
@@ -95,17 +95,16 @@ fn is_manifest_optional(program: &str, installation: &Installation) -> bool {
 
 /// Returns the path of the `package.json` that a command line needs.
 pub fn manifest_path(words: &[String], cwd: &str) -> Option<String> {
-    let line = Invocation::parse(words);
+    let line = NpmCall::parse(words);
     let needs_none = matches!(line.command, "" | "init" | "global")
         || WITHOUT_EFFECT.contains(&line.command)
         || line.command == "install" && !line.operands.is_empty();
     (!needs_none).then(|| join(&line.directory(cwd), "package.json"))
 }
 
-impl<'a> Invocation<'a> {
-    fn parse(words: &'a [String]) -> Invocation<'a> {
-        let mut line =
-            Invocation { is_yarn: base_name(&words[0]) != "npm", ..Invocation::default() };
+impl<'a> NpmCall<'a> {
+    fn parse(words: &'a [String]) -> NpmCall<'a> {
+        let mut line = NpmCall { is_yarn: base_name(&words[0]) != "npm", ..NpmCall::default() };
         let mut words = words[1..].iter().map(String::as_str);
         while let Some(word) = words.next() {
             // Yarn passes everything after a script's name on to the script.
@@ -199,7 +198,7 @@ impl Project {
         &self,
         name: &str,
         args: &[&str],
-        line: &Invocation<'_>,
+        line: &NpmCall<'_>,
         is_last: bool,
         files: &Files<'_>,
     ) -> Result<ProgramAction, ProgramAction> {
@@ -229,13 +228,13 @@ impl Project {
     }
 
     /// Returns the shell code for a lifecycle script, if the package has it.
-    fn hook(&self, name: &str, line: &Invocation<'_>) -> String {
+    fn hook(&self, name: &str, line: &NpmCall<'_>) -> String {
         let command = self.script(name).filter(|_| !line.has(&["--ignore-scripts"]));
         command.map(|command| self.step(name, command, line, false)).unwrap_or_default()
     }
 
     /// Returns the shell code that announces and runs one script.
-    fn step(&self, name: &str, command: &str, line: &Invocation<'_>, is_last: bool) -> String {
+    fn step(&self, name: &str, command: &str, line: &NpmCall<'_>, is_last: bool) -> String {
         let banner = match (field(&self.manifest, "name"), field(&self.manifest, "version")) {
             _ if line.has(&["-s", "--silent"]) => String::new(),
             _ if line.is_yarn => format!("$ {command}\n"),

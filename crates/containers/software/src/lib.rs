@@ -14,6 +14,7 @@ pub mod inputs;
 pub mod invocation;
 pub mod loopback;
 pub mod net;
+mod old_paths;
 mod privileges;
 pub mod server;
 pub mod stand_in;

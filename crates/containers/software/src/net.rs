@@ -31,7 +31,9 @@ use shell::{Ask, Script, tools};
 use super::server::Server;
 use crate::database::{Store, client};
 
-pub use http_client::{ClientFiles, HttpClient, Invocation, Output};
+pub use http_client::{ClientFiles, HttpClient, HttpClientCall, Output};
+
+pub use crate::old_paths::net::*;
 use lookup::Lookup;
 pub use nc::{answer, received_text};
 pub use output::called;

@@ -19,7 +19,7 @@ use shell::report::{ErrorKind, ErrorReport};
 use crate::containers::Containers;
 use crate::sessions::{Session, SessionKind};
 use crate::store::Store;
-use crate::{Engine, Error, Invocation, Result};
+use crate::{DockerCall, Engine, Error, Result};
 pub use containers::{NodeContainer, PodContainer};
 use flags::Args;
 
@@ -89,7 +89,7 @@ const SUBCOMMANDS: &[Subcommand] = &[
 
 /// A running command.
 pub struct Command<'a, 'f> {
-    call: Invocation<'a, 'f>,
+    call: DockerCall<'a, 'f>,
     store: &'a mut Store,
     containers: &'a mut Containers,
     out: String,
@@ -106,7 +106,7 @@ pub struct Command<'a, 'f> {
 impl Engine {
     /// Runs a command, and returns the resulting action and any errors. If the command keeps
     /// running, [`Containers::take_output`] returns its remaining output.
-    pub fn run<'a>(&'a mut self, call: Invocation<'a, '_>) -> (ProgramAction, Vec<ErrorReport>) {
+    pub fn run<'a>(&'a mut self, call: DockerCall<'a, '_>) -> (ProgramAction, Vec<ErrorReport>) {
         self.containers.advance(call.now);
         self.containers.daemon.clone_from(&call.daemon);
         let mut command = Command {

@@ -28,7 +28,7 @@ pub struct Containers {
     pub(crate) volumes: Vec<Volume>,
     pub(crate) networks: Vec<Network>,
     pub(crate) rng: Rng,
-    /// The [daemon](crate::Invocation::daemon) of the current command.
+    /// The [daemon](crate::DockerCall::daemon) of the current command.
     pub(crate) daemon: Option<Str>,
 }
 

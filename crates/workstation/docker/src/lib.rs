@@ -19,6 +19,7 @@ mod containers;
 mod dockerfile;
 mod error;
 mod launch;
+mod old_paths;
 mod sessions;
 mod store;
 
@@ -33,6 +34,7 @@ pub use cli::{NodeContainer, PodContainer};
 pub use containers::{Containers, GATEWAY};
 pub use error::Error;
 use error::Result;
+pub use old_paths::*;
 pub use sessions::Output;
 
 /// The container engine on the user's machine, and the registries that it pushes to.
@@ -44,7 +46,7 @@ pub struct Engine {
 }
 
 /// A `docker` or `podman` command and its surroundings.
-pub struct Invocation<'a, 'f> {
+pub struct DockerCall<'a, 'f> {
     /// The arguments, without the program's name.
     pub words: &'a [String],
     /// The shell's request.

@@ -6,7 +6,7 @@ use base::{Duration, Str};
 use shell::files::{Files, join};
 use shell::{Env, ProgramAction};
 
-use super::{Invocation, Project, error, file_error};
+use super::{NpmCall, Project, error, file_error};
 use crate::files::make_directories;
 use crate::launchers;
 use crate::message::Message;
@@ -20,7 +20,7 @@ const DEVELOPMENT_TOOLS: [&str; 5] = ["@types/", "eslint", "jest", "mocha", "pre
 const INSTALL_TIME: Duration = Duration::secs(1);
 
 pub(super) fn run(
-    line: &Invocation<'_>,
+    line: &NpmCall<'_>,
     directory: &str,
     is_manifest_optional: bool,
     env: &Env,
@@ -127,7 +127,7 @@ fn split_specifier(specifier: &str) -> (&str, &str) {
     specifier.rsplit_once('@').filter(|(name, _)| !name.is_empty()).unwrap_or((specifier, "*"))
 }
 
-fn omits_development(line: &Invocation<'_>, env: &Env) -> bool {
+fn omits_development(line: &NpmCall<'_>, env: &Env) -> bool {
     if line.options.contains(&("--include", "dev"))
         || line.options.contains(&("--production", "false"))
     {
@@ -167,7 +167,7 @@ impl Project {
     fn change_dependency(
         &mut self,
         specifier: &str,
-        line: &Invocation<'_>,
+        line: &NpmCall<'_>,
         catalog: &Catalog,
         files: &mut Files<'_>,
     ) -> Result<(), ProgramAction> {

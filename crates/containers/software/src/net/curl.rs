@@ -134,7 +134,7 @@ pub(super) fn reads_input(args: &[&str]) -> bool {
 
 /// Parses the command line and builds the first request.
 pub(super) fn start(
-    invocation: &Invocation<'_>,
+    invocation: &HttpClientCall<'_>,
     files: &mut dyn ClientFiles,
 ) -> Result<(HttpClient, Box<Call>), Output> {
     let options = shell::parse_options("curl", OPTIONS, invocation.args)

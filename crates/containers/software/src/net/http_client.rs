@@ -22,7 +22,7 @@ pub enum HttpClient {
 }
 
 /// What a client is started with.
-pub struct Invocation<'a> {
+pub struct HttpClientCall<'a> {
     /// The arguments, without the program's name.
     pub args: &'a [&'a str],
     /// The whole of stdin, if [`HttpClient::reads_input`] asks for it.
@@ -100,7 +100,7 @@ impl HttpClient {
     /// that makes none, such as `curl --version`.
     pub fn start(
         name: &str,
-        invocation: &Invocation<'_>,
+        invocation: &HttpClientCall<'_>,
         files: &mut dyn ClientFiles,
     ) -> Result<(HttpClient, Box<Call>), Output> {
         match name {
@@ -220,7 +220,7 @@ pub(super) fn begin(
     }
 
     let stdin = ask.stdin.unwrap_or_default();
-    let invocation = Invocation { args, stdin, from, wget_trust: Trust::AnyCertificate };
+    let invocation = HttpClientCall { args, stdin, from, wget_trust: Trust::AnyCertificate };
     let folder = &ask.process.cwd;
     match recent_commands::start(name, &invocation, &mut ContainerFiles { files, folder }) {
         Ok((client, call)) => ToolStart::Calls(call, Tool::Http(client, folder.clone())),

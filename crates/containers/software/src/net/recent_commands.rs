@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use network::{Call, IpAddr};
 use shell::files::Kind;
 
-use super::{ClientFiles, HttpClient, Invocation, Output};
+use super::{ClientFiles, HttpClient, HttpClientCall, Output};
 
 /// The maximum number of commands that are remembered.
 const COMMANDS_MAX: usize = 32;
@@ -32,10 +32,10 @@ struct ParsedCommand {
 /// Like [`HttpClient::start`], but reuses the result of an identical invocation.
 pub(super) fn start(
     name: &str,
-    invocation: &Invocation<'_>,
+    invocation: &HttpClientCall<'_>,
     files: &mut dyn ClientFiles,
 ) -> Result<(HttpClient, Box<Call>), Output> {
-    let Invocation { args, stdin, from, wget_trust } = *invocation;
+    let HttpClientCall { args, stdin, from, wget_trust } = *invocation;
     if !stdin.is_empty() {
         return HttpClient::start(name, invocation, files);
     }
@@ -114,7 +114,7 @@ mod tests {
         let from = IpAddr::from([10, 244, 0, host]);
         let stdin = if data == "@-" { body } else { "" };
         let invocation =
-            Invocation { args: &["-d", data, "web"], stdin, from, wget_trust: Trust::Public };
+            HttpClientCall { args: &["-d", data, "web"], stdin, from, wget_trust: Trust::Public };
         let (_, call) = start("curl", &invocation, &mut files).unwrap();
 
         assert_eq!(call.from, Origin::Pod(from));

@@ -44,7 +44,7 @@ pub struct Wget {
 
 /// Parses the command line and builds the first request.
 pub(super) fn start(
-    invocation: &Invocation<'_>,
+    invocation: &HttpClientCall<'_>,
     files: &mut dyn ClientFiles,
 ) -> Result<(HttpClient, Box<Call>), Output> {
     let options = shell::parse_options("wget", OPTIONS, invocation.args)

@@ -16,7 +16,7 @@ mod value;
 
 use base::{BTreeMap, Rng, ToolError};
 
-use super::{Done, Invocation, unescape};
+use super::{Done, TextToolCall, unescape};
 use evaluate::Flow;
 use input::Input;
 use output::Output;
@@ -31,7 +31,7 @@ const EXCEEDED: &str = "the program exceeded the simulator's limit on steps or s
 /// The state of a running program.
 struct Awk<'a> {
     program: &'a Program,
-    invocation: &'a Invocation<'a>,
+    invocation: &'a TextToolCall<'a>,
     /// The record, followed by its fields.
     fields: Vec<String>,
     vars: BTreeMap<String, Value>,
@@ -52,7 +52,7 @@ struct Awk<'a> {
 
 pub(super) const OPTIONS: &str = "F:=field-separator v:=assign f:=file";
 
-pub(super) fn awk(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn awk(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let files: Result<Vec<String>, Done> =
         invocation.values('f').map(|file| invocation.load(file)).collect();
     let (text, operands) = match invocation.words.as_slice() {
@@ -91,7 +91,7 @@ fn keeps_state(program: &str) -> bool {
 impl<'a> Awk<'a> {
     fn new(
         program: &'a Program,
-        invocation: &'a Invocation<'a>,
+        invocation: &'a TextToolCall<'a>,
         operands: &'a [&'a str],
     ) -> Awk<'a> {
         let mut awk = Awk {

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 use base::bytes::bytes;
 
-use super::{Done, Invocation};
+use super::{Done, TextToolCall};
 
 /// The maximum number of lines per file.
 const LINES_MAX: usize = 4_000;
@@ -16,7 +16,7 @@ const LINES_MAX: usize = 4_000;
 const CONTEXT: usize = 3;
 
 /// Reads the two files to compare, with their names.
-fn both<'a>(invocation: &Invocation<'a>) -> Result<[(&'a str, String); 2], Done> {
+fn both<'a>(invocation: &TextToolCall<'a>) -> Result<[(&'a str, String); 2], Done> {
     let (texts, missing) = invocation.texts(0);
     if !missing.is_empty() {
         return Err(Done::fail(missing, 2));
@@ -29,7 +29,7 @@ fn differ(out: String) -> Done {
     Done { status: 1, ..Done::ok(out) }
 }
 
-pub(super) fn diff(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn diff(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let [(old_name, old), (new_name, new)] = both(invocation)?;
     if old == new {
         let same =
@@ -42,7 +42,7 @@ pub(super) fn diff(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     }))
 }
 
-pub(super) fn cmp(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn cmp(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let [(old_name, old), (new_name, new)] = both(invocation)?;
     let old = bytes(&old);
     let new = bytes(&new);
@@ -60,7 +60,7 @@ pub(super) fn cmp(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     })
 }
 
-pub(super) fn comm(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn comm(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let [(_, old), (_, new)] = both(invocation)?;
     let mut old = old.lines().peekable();
     let mut new = new.lines().peekable();

@@ -10,12 +10,12 @@ use base::ToolError;
 use base::bytes::{bytes, hex, text};
 use sha2::Digest as _;
 
-use super::{Done, Invocation, ended};
+use super::{Done, TextToolCall, ended};
 
 /// The number of bytes per output line.
 const ROW: usize = 16;
 
-pub(super) fn sum(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn sum(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let digest = |content: &str| match invocation.name {
         "md5sum" => hex(&md5::Md5::digest(bytes(content))),
         "sha1sum" => hex(&sha1::Sha1::digest(bytes(content))),
@@ -52,7 +52,7 @@ fn listed(line: &str) -> Option<(&str, &str)> {
 
 /// Reads the input as bytes, up to the count in flag `most`. Also returns the errors for unreadable
 /// files.
-fn input(invocation: &Invocation<'_>, most: char) -> Result<(Vec<u8>, String), Done> {
+fn input(invocation: &TextToolCall<'_>, most: char) -> Result<(Vec<u8>, String), Done> {
     let (content, missing) = invocation.text(0);
     let mut data = bytes(&content);
     data.truncate(invocation.number(most)?.unwrap_or(usize::MAX));
@@ -68,7 +68,7 @@ fn letters(row: &[u8]) -> String {
     row.iter().map(|byte| if is_printable(*byte) { char::from(*byte) } else { '.' }).collect()
 }
 
-pub(super) fn od(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn od(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (data, missing) = input(invocation, 'N')?;
     let cell: fn(&u8) -> String = match invocation.value('t') {
         Some("x1") => |byte| format!(" {byte:02x}"),
@@ -109,7 +109,7 @@ fn character(byte: &u8) -> String {
     }
 }
 
-pub(super) fn hexdump(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn hexdump(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (data, missing) = input(invocation, 'n')?;
     let mut out = String::new();
     for (at, row) in data.chunks(ROW).enumerate() {
@@ -123,7 +123,7 @@ pub(super) fn hexdump(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-pub(super) fn xxd(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn xxd(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     /// The number of bytes per line for `xxd -p`.
     const PLAIN: usize = 30;
     let (data, missing) = input(invocation, 'l')?;
@@ -152,7 +152,7 @@ pub(super) fn xxd(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-pub(super) fn strings(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn strings(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let least = invocation.number('n')?.unwrap_or(4).max(1);
     let (content, missing) = invocation.text(0);
     let data = bytes(&content);

@@ -10,7 +10,7 @@ use base::posix_regex::{self, Found, Regex, Syntax};
 use base::{ToolError, glob};
 
 use self::backreferences::Matcher;
-use super::{Done, Invocation};
+use super::{Done, TextToolCall};
 
 pub(super) const OPTIONS: &str = "i=ignore-case y v=invert-match c=count n=line-number q=quiet q=silent \
     o=only-matching E=extended-regexp P=perl-regexp F=fixed-strings G=basic-regexp w=word-regexp x=line-regexp \
@@ -48,7 +48,7 @@ impl Pattern {
 
 /// A search and its output so far.
 struct Search<'a> {
-    invocation: &'a Invocation<'a>,
+    invocation: &'a TextToolCall<'a>,
     patterns: Vec<Pattern>,
     count_max: usize,
     before: usize,
@@ -60,7 +60,7 @@ struct Search<'a> {
     out: String,
 }
 
-pub(super) fn grep(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn grep(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (patterns, first_file) = patterns(invocation)?;
     let patterns =
         patterns.iter().map(|pattern| compile(invocation, pattern)).collect::<Result<_, _>>()?;
@@ -98,7 +98,7 @@ pub(super) fn grep(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 }
 
 /// Returns the patterns, and the index of the first operand that is a file.
-fn patterns(invocation: &Invocation<'_>) -> Result<(Vec<String>, usize), Done> {
+fn patterns(invocation: &TextToolCall<'_>) -> Result<(Vec<String>, usize), Done> {
     let mut texts: Vec<&str> = invocation.values('e').collect();
     let from = usize::from(texts.is_empty() && !invocation.has('f'));
     if from == 1 {
@@ -115,7 +115,7 @@ fn patterns(invocation: &Invocation<'_>) -> Result<(Vec<String>, usize), Done> {
 }
 
 /// Returns the files to search, and whether any of them was found in a directory.
-fn files(invocation: &Invocation<'_>, operands: &[&str]) -> (Vec<String>, bool) {
+fn files(invocation: &TextToolCall<'_>, operands: &[&str]) -> (Vec<String>, bool) {
     let is_recursive = invocation.has('r') || invocation.has('R');
     let default = [if is_recursive { "" } else { "-" }];
     let matches =
@@ -149,7 +149,7 @@ fn files(invocation: &Invocation<'_>, operands: &[&str]) -> (Vec<String>, bool) 
 impl<'a> Search<'a> {
     /// Searches one file, and returns whether it has a selected line.
     fn new(
-        invocation: &'a Invocation<'a>,
+        invocation: &'a TextToolCall<'a>,
         patterns: Vec<Pattern>,
         has_several_files: bool,
     ) -> Result<Search<'a>, Done> {
@@ -295,7 +295,7 @@ impl<'a> Search<'a> {
     }
 }
 
-fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Pattern, Done> {
+fn compile(invocation: &TextToolCall<'_>, pattern: &str) -> Result<Pattern, Done> {
     let ignore_case = invocation.has('i') || invocation.has('y');
     let compiled = match translate(invocation, pattern, ignore_case) {
         Ok(source) => {
@@ -310,7 +310,7 @@ fn compile(invocation: &Invocation<'_>, pattern: &str) -> Result<Pattern, Done> 
 #[cold]
 #[inline(never)]
 fn compile_with_backreferences(
-    invocation: &Invocation<'_>,
+    invocation: &TextToolCall<'_>,
     pattern: &str,
     ignore_case: bool,
 ) -> Result<Pattern, ToolError> {
@@ -326,7 +326,7 @@ fn failure(error: ToolError) -> Done {
 
 /// Translates a pattern, anchored to a whole line for `-x` or to the end of a word for `-w`.
 fn translate(
-    invocation: &Invocation<'_>,
+    invocation: &TextToolCall<'_>,
     pattern: &str,
     ignore_case: bool,
 ) -> Result<String, ToolError> {

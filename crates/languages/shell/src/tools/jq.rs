@@ -25,7 +25,7 @@ use jaq_core::load::parse::{Def, Term};
 use jaq_core::load::{Arena, File, Lexer, Loader, Parser};
 use jaq_core::{Compiler, Ctx, Filter, ValT, Vars};
 
-use super::{Done, Invocation};
+use super::{Done, TextToolCall};
 use functions::Data;
 use value::Value;
 
@@ -56,7 +56,7 @@ fn next_input() -> Option<Json> {
     INPUTS.with_borrow_mut(VecDeque::pop_front)
 }
 
-pub(super) fn jq(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn jq(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (names, values): (Vec<String>, Vec<Json>) = variables(invocation)?.into_iter().unzip();
     let operand = invocation.words.first().copied().unwrap_or_default();
     let program = if invocation.has('f') { invocation.load(operand)? } else { operand.into() };
@@ -100,7 +100,7 @@ pub(super) fn jq(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 
 /// A compiled program and its output so far.
 struct Run<'a> {
-    invocation: &'a Invocation<'a>,
+    invocation: &'a TextToolCall<'a>,
     filter: &'a Filter<Data>,
     variables: Vars<Value>,
     indent: &'a str,
@@ -149,12 +149,12 @@ impl Run<'_> {
 }
 
 /// Returns the index of the first operand that is a file. With `--args`, none is.
-fn first_file(invocation: &Invocation<'_>) -> usize {
+fn first_file(invocation: &TextToolCall<'_>) -> usize {
     if invocation.has_long("args") { invocation.words.len() } else { 1 }
 }
 
 /// Returns one level of indentation. It is empty for compact output.
-fn indentation(invocation: &Invocation<'_>) -> Result<String, Done> {
+fn indentation(invocation: &TextToolCall<'_>) -> Result<String, Done> {
     match invocation.long("indent").last().map_or(Ok(2), str::parse) {
         _ if invocation.has('c') => Ok(String::new()),
         _ if invocation.has_long("tab") => Ok("\t".into()),
@@ -164,7 +164,7 @@ fn indentation(invocation: &Invocation<'_>) -> Result<String, Done> {
 }
 
 /// Returns the predefined variables and those that options set, each name with its `$`.
-fn variables(invocation: &Invocation<'_>) -> Result<Vec<(String, Json)>, Done> {
+fn variables(invocation: &TextToolCall<'_>) -> Result<Vec<(String, Json)>, Done> {
     let mut named = Json::object();
     for option in ["arg", "argjson", "rawfile", "slurpfile"] {
         for text in invocation.long(option) {
@@ -190,7 +190,7 @@ fn variables(invocation: &Invocation<'_>) -> Result<Vec<(String, Json)>, Done> {
 }
 
 /// Returns the value that an option such as `--argjson` gives its variable.
-fn option_value(invocation: &Invocation<'_>, option: &str, argument: &str) -> Result<Json, Done> {
+fn option_value(invocation: &TextToolCall<'_>, option: &str, argument: &str) -> Result<Json, Done> {
     let invalid = || Done::fail(format!("jq: Invalid JSON text passed to --{option}\n"), 2);
     let parse = |text: &str| Json::parse(text.as_bytes()).map_err(|_| invalid());
 
@@ -205,7 +205,7 @@ fn option_value(invocation: &Invocation<'_>, option: &str, argument: &str) -> Re
     }
 }
 
-fn parse_inputs(invocation: &Invocation<'_>, text: &str) -> Result<Vec<Json>, Done> {
+fn parse_inputs(invocation: &TextToolCall<'_>, text: &str) -> Result<Vec<Json>, Done> {
     let is_raw = invocation.has('R');
     let slurps = invocation.has('s');
     if is_raw && slurps {
@@ -274,7 +274,7 @@ fn syntax_error(expected: Option<&str>) -> ToolError {
     format!("syntax error, expected {}", expected.unwrap_or("a filter")).into()
 }
 
-fn show(invocation: &Invocation<'_>, value: &Json, indent: &str, out: &mut String) {
+fn show(invocation: &TextToolCall<'_>, value: &Json, indent: &str, out: &mut String) {
     let layout = print::Layout { indent, depth: 0 };
     match value {
         Json::Str(text) if invocation.has('r') || invocation.has('j') => out.push_str(text),

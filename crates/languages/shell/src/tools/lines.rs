@@ -2,21 +2,21 @@
 
 use base::bytes;
 
-use super::{Done, Invocation, ended, per_line};
+use super::{Done, TextToolCall, ended, per_line};
 
 /// The maximum number of values that `shuf -i` chooses from.
 const RANGE_MAX: u64 = 100_000;
 
-pub(super) fn head(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn head(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     part(invocation, true)
 }
 
-pub(super) fn tail(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn tail(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     part(invocation, false)
 }
 
 /// Prints the first or last lines or bytes of each file.
-fn part(invocation: &mut Invocation<'_>, from_start: bool) -> Result<Done, Done> {
+fn part(invocation: &mut TextToolCall<'_>, from_start: bool) -> Result<Done, Done> {
     let size = invocation.number('c')?;
     let lines = invocation.number('n')?;
     let count = size.or(lines).unwrap_or(10);
@@ -51,7 +51,7 @@ fn part(invocation: &mut Invocation<'_>, from_start: bool) -> Result<Done, Done>
     Ok(ended(out, missing))
 }
 
-pub(super) fn wc(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn wc(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (texts, missing) = invocation.texts(0);
     let mut columns: Vec<char> = "lwmcL".chars().filter(|letter| invocation.has(*letter)).collect();
     if columns.is_empty() {
@@ -99,7 +99,7 @@ fn measure(letter: char, text: &str) -> usize {
     }
 }
 
-pub(super) fn nl(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn nl(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let width = invocation.number('w')?.unwrap_or(6).min(100);
     let numbers_empty_lines = invocation.value('b') == Some("a");
     let separator = invocation.value('s').unwrap_or("\t");
@@ -114,16 +114,16 @@ pub(super) fn nl(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     }))
 }
 
-pub(super) fn rev(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn rev(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     Ok(per_line(invocation.lines(|line| Some(line.chars().rev().collect()))))
 }
 
-pub(super) fn tac(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn tac(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (text, missing) = invocation.text(0);
     Ok(ended(text.lines().rev().map(|line| format!("{line}\n")).collect(), missing))
 }
 
-pub(super) fn fold(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn fold(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let width = invocation.number('w')?.unwrap_or(80).max(1);
     Ok(invocation.lines(|line| {
         let letters: Vec<char> = line.chars().collect();
@@ -131,7 +131,7 @@ pub(super) fn fold(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     }))
 }
 
-pub(super) fn shuf(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn shuf(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let mut chance = base::Rng::stream(0, &(invocation.read)("/dev/urandom").unwrap_or_default());
     let (mut lines, missing): (Vec<String>, _) = match invocation.value('i') {
         Some(range) => {

@@ -99,7 +99,7 @@ impl Context for () {}
 const OUTPUT_BYTES_MAX: usize = 8 << 20;
 const TOO_LARGE: &str = "output too large (the limit is 8 MiB)";
 
-type Tool = fn(&mut Invocation<'_>) -> Result<Done, Done>;
+type Tool = fn(&mut TextToolCall<'_>) -> Result<Done, Done>;
 
 /// Each tool's name, its options as a [`crate::getopt`] specification, and its function.
 const TOOLS: &[(&str, &str, Tool)] = &[
@@ -188,19 +188,19 @@ pub(crate) fn run_in(
     }
     let options = Options::parse(name, spec, args)
         .map_err(|error| Done { gap: Some(error.as_str().into()), ..Done::fail(error, 2) });
-    let done = options.and_then(|options| tool(&mut Invocation { name, options, read, context }));
+    let done = options.and_then(|options| tool(&mut TextToolCall { name, options, read, context }));
     Some(done.unwrap_or_else(|failure| failure))
 }
 
 /// A tool's parsed command line and its access to files.
-struct Invocation<'a> {
+struct TextToolCall<'a> {
     name: &'static str,
     options: Options<'a>,
     read: Read<'a>,
     context: &'a dyn Context,
 }
 
-impl<'a> std::ops::Deref for Invocation<'a> {
+impl<'a> std::ops::Deref for TextToolCall<'a> {
     type Target = Options<'a>;
 
     fn deref(&self) -> &Options<'a> {
@@ -208,7 +208,7 @@ impl<'a> std::ops::Deref for Invocation<'a> {
     }
 }
 
-impl<'a> Invocation<'a> {
+impl<'a> TextToolCall<'a> {
     fn number(&self, letter: char) -> Result<Option<usize>, Done> {
         let Some(text) = self.value(letter) else { return Ok(None) };
         let number = crate::text::count(text.trim_start_matches(['+', '-']));

@@ -8,7 +8,7 @@ mod parse;
 use base::ToolError;
 use base::posix_regex::Regex;
 
-use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE};
+use super::{Done, OUTPUT_BYTES_MAX, TOO_LARGE, TextToolCall};
 use parse::{Action, Address, Command, Substitution};
 
 pub(super) const OPTIONS: &str = "n=quiet n=silent e:=expression f:=file E=regexp-extended r i?=in-place \
@@ -17,7 +17,7 @@ pub(super) const OPTIONS: &str = "n=quiet n=silent e:=expression f:=file E=regex
 /// The work that a script's loops may do. A command costs one unit, and one more per 16 bytes of its line.
 const LOOP_COST_MAX: usize = 2_000_000;
 
-pub(super) fn sed(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn sed(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (script, first_file) = script(invocation)?;
     let commands = parse::script(&script, invocation.has('E') || invocation.has('r'));
     let commands = commands.map_err(|error| invocation.fail_with(error))?;
@@ -46,7 +46,7 @@ pub(super) fn sed(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 }
 
 /// Returns the script, and the index of the first operand that is a file.
-fn script(invocation: &Invocation<'_>) -> Result<(String, usize), Done> {
+fn script(invocation: &TextToolCall<'_>) -> Result<(String, usize), Done> {
     let mut parts = Vec::new();
     for (letter, value) in &invocation.flags {
         match letter {
@@ -66,7 +66,7 @@ fn script(invocation: &Invocation<'_>) -> Result<(String, usize), Done> {
 /// The state of a running script.
 struct Editor<'a> {
     commands: &'a [Command],
-    invocation: &'a Invocation<'a>,
+    invocation: &'a TextToolCall<'a>,
     newline: char,
     /// The input lines, each with its line ending if it has one.
     lines: Vec<&'a str>,
@@ -125,7 +125,11 @@ enum Flow {
 }
 
 impl<'a> Editor<'a> {
-    fn new(commands: &'a [Command], invocation: &'a Invocation<'a>, mut done: Done) -> Editor<'a> {
+    fn new(
+        commands: &'a [Command],
+        invocation: &'a TextToolCall<'a>,
+        mut done: Done,
+    ) -> Editor<'a> {
         let files = commands.iter().filter_map(Command::output_file);
         done.files.extend(
             files

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::{Done, Invocation, ended};
+use super::{Done, TextToolCall, ended};
 
 /// A sort key and its options.
 #[derive(Clone, Default)]
@@ -19,7 +19,7 @@ struct Key {
     reverse: bool,
 }
 
-pub(super) fn sort(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn sort(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (texts, missing) = invocation.texts(0);
     let lines: Vec<&str> = texts.iter().flat_map(|(_, text)| text.split_terminator('\n')).collect();
     let keys = keys(invocation)?;
@@ -67,7 +67,7 @@ pub(super) fn sort(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
 }
 
 /// Returns the keys of the `-k` options, or one key for the whole line.
-fn keys(invocation: &Invocation<'_>) -> Result<Vec<Key>, Done> {
+fn keys(invocation: &TextToolCall<'_>) -> Result<Vec<Key>, Done> {
     let letters: String = invocation.flags.iter().map(|(letter, _)| letter).collect();
     let defaults = Key::with_options(&letters);
     if !invocation.has('k') {
@@ -221,7 +221,7 @@ struct Group<'a> {
     count: usize,
 }
 
-pub(super) fn uniq(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn uniq(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let skipped_fields = invocation.number('f')?.unwrap_or(0);
     let chars_max = invocation.number('w')?.unwrap_or(usize::MAX);
     let (text, missing) = invocation.text(0);

@@ -6,13 +6,13 @@ use base::bytes;
 use base::path::base_name;
 use base::posix_regex::CLASSES;
 
-use super::{Done, Invocation, OUTPUT_BYTES_MAX, TOO_LARGE, ended, per_line, unescape};
+use super::{Done, OUTPUT_BYTES_MAX, TOO_LARGE, TextToolCall, ended, per_line, unescape};
 use crate::text::{count, zero_padded};
 
 /// The length at which a `tr` set is truncated.
 const LENGTH_MAX: usize = 100_000;
 
-pub(super) fn cut(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn cut(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let characters = invocation.value('c').or(invocation.value('b'));
     let Some(list) = characters.or(invocation.value('f')) else {
         return Err(invocation.fail("you must specify a list of bytes, characters, or fields"));
@@ -53,7 +53,7 @@ fn range(text: &str) -> Option<RangeInclusive<usize>> {
     Some(from..=to)
 }
 
-pub(super) fn tr(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn tr(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let deletes = invocation.has('d');
     let squeezes = invocation.has('s');
     let is_complement = invocation.has('c') || invocation.has('C');
@@ -112,7 +112,7 @@ fn set(text: &str) -> Vec<char> {
     out
 }
 
-pub(super) fn column(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn column(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (text, missing) = invocation.text(0);
     if !invocation.has('t') {
         return Ok(ended(text, missing));
@@ -144,7 +144,7 @@ pub(super) fn column(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     Ok(ended(out, missing))
 }
 
-pub(super) fn paste(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn paste(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (texts, missing) = invocation.texts(0);
     let delimiters: Vec<char> = unescape(invocation.value('d').unwrap_or("\t")).chars().collect();
 
@@ -191,7 +191,7 @@ fn push_row(out: &mut String, cells: &[&str], delimiters: &[char]) {
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-pub(super) fn base64(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn base64(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (text, missing) = invocation.text(0);
     if invocation.has('d') || invocation.has('D') {
         return Ok(match decode_base64(&text, invocation.has('i')) {
@@ -253,7 +253,7 @@ fn decode_base64(text: &str, ignores_garbage: bool) -> Result<Vec<u8>, Vec<u8>> 
     Ok(decoded)
 }
 
-pub(super) fn seq(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn seq(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let sequence =
         Sequence::parse(&invocation.words).ok_or_else(|| invocation.fail("invalid number"))?;
     let Sequence { first, step, last, .. } = sequence;
@@ -330,7 +330,7 @@ fn scaled(word: &str, places: usize) -> Option<i128> {
         .filter(|number| number.unsigned_abs() < 10_u128.pow(30))
 }
 
-pub(super) fn basename(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn basename(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     let (paths, suffix) = match (invocation.words.as_slice(), invocation.value('s')) {
         ([], _) => return Err(invocation.fail("missing operand")),
         (paths, suffix) if suffix.is_some() || invocation.has('a') => (paths, suffix),
@@ -348,7 +348,7 @@ pub(super) fn basename(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
     Ok(Done::ok(paths.iter().map(line).collect::<String>()))
 }
 
-pub(super) fn dirname(invocation: &mut Invocation<'_>) -> Result<Done, Done> {
+pub(super) fn dirname(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
     if invocation.words.is_empty() {
         return Err(invocation.fail("missing operand"));
     }

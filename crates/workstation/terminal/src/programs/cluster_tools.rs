@@ -42,11 +42,11 @@ struct Subcommand {
     /// The words that select it, such as `cluster create`. Alternatives are separated by `|`.
     words: &'static str,
     flags: &'static [Flag],
-    run: fn(&mut Invocation<'_, '_>, &Args) -> Result<ProgramAction>,
+    run: fn(&mut ClusterToolCall<'_, '_>, &Args) -> Result<ProgramAction>,
 }
 
 /// A running tool.
-struct Invocation<'a, 'b> {
+struct ClusterToolCall<'a, 'b> {
     cluster: &'a mut dyn ClusterAccess,
     ask: &'a Ask<'a>,
     files: &'a mut Files<'b>,
@@ -66,9 +66,9 @@ impl Tool {
 fn invoke(
     tool: &'static str,
     launch: &mut Launch<'_, '_>,
-    run: &dyn Fn(&mut Invocation<'_, '_>) -> Result<ProgramAction>,
+    run: &dyn Fn(&mut ClusterToolCall<'_, '_>) -> Result<ProgramAction>,
 ) -> ProgramAction {
-    let mut call = Invocation {
+    let mut call = ClusterToolCall {
         cluster: launch.cluster,
         ask: launch.ask,
         files: launch.files,
@@ -85,7 +85,7 @@ fn invoke(
     })
 }
 
-fn dispatch(tool: &Tool, call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
+fn dispatch(tool: &Tool, call: &mut ClusterToolCall<'_, '_>) -> Result<ProgramAction> {
     let (common, words) = split_common_flags(tool, &call.ask.words[1..]);
     let mut own_words = words.iter().take_while(|word| *word != "--");
     let wants_help = own_words.any(|word| matches!(word.as_str(), "--help" | "-h"));
@@ -180,7 +180,7 @@ fn help(tool: &Tool, subcommands: &[Subcommand]) -> String {
     text
 }
 
-impl Invocation<'_, '_> {
+impl ClusterToolCall<'_, '_> {
     /// Reports an error with the output of the tool's session.
     fn report(&mut self, error: ErrorReport) {
         if let Some(terminal) = self.ask.process.terminal {
@@ -275,7 +275,7 @@ fn node_count(count: i64, min: i64) -> Result<usize> {
 
 /// Parses a published port. Without a host port, picks one that isn't `taken` and reports it.
 fn port_mapping(
-    call: &mut Invocation<'_, '_>,
+    call: &mut ClusterToolCall<'_, '_>,
     text: &str,
     taken: &[PortMapping],
 ) -> Result<PortMapping> {

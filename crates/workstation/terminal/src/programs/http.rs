@@ -22,7 +22,7 @@ use kubectl::failure::{Failure, Result};
 use kubectl::report::ErrorKind;
 use network::{Call, Ipv4Addr, Payload, Protocol, Trace, Trust};
 use shell::files::Kind;
-use software::net::{ClientFiles, HttpClient, Invocation, Output, PAUSE_MIN};
+use software::net::{ClientFiles, HttpClient, HttpClientCall, Output, PAUSE_MIN};
 
 use route::Router;
 
@@ -55,7 +55,7 @@ pub(super) fn run(cx: &mut Cx<'_>, command: &kubectl::Call) -> Result<Outcome> {
     let words =
         if name == "curl" { curlrc::with_defaults(cx.server, words) } else { words.to_vec() };
     let args: Vec<&str> = words.iter().map(String::as_str).collect();
-    let invocation = Invocation {
+    let invocation = HttpClientCall {
         args: &args,
         stdin: command.stdin.as_deref().unwrap_or_default(),
         // The router chooses the sender of each call.

@@ -17,7 +17,7 @@ use kubectl::failure::{Result, fail, not_simulated};
 use runtime::Reference;
 use shell::ProgramAction;
 
-use super::{Invocation, invoke};
+use super::{ClusterToolCall, invoke};
 use crate::ClusterAccess;
 use crate::programs::Launch;
 use crate::programs::crictl::{Instance, TERMINATED, instances};
@@ -35,7 +35,7 @@ pub(crate) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
     Some(invoke("docker", launch, &dispatch))
 }
 
-fn dispatch(call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
+fn dispatch(call: &mut ClusterToolCall<'_, '_>) -> Result<ProgramAction> {
     let daemon = daemon_node(call);
     if let Some(node) = daemon.as_ref().filter(|node| !call.cluster.has_power(node)) {
         return fail(format!(
@@ -71,7 +71,7 @@ fn dispatch(call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
 
 /// Runs a command of the engine, and puts the images that it tags on `nodes`.
 pub(super) fn run_engine(
-    call: &mut Invocation<'_, '_>,
+    call: &mut ClusterToolCall<'_, '_>,
     words: &[String],
     nodes: &[Str],
 ) -> ProgramAction {
@@ -79,7 +79,7 @@ pub(super) fn run_engine(
     let daemon = daemon_node(call);
     let mut engine = take_engine(call.cluster);
     engine.containers.machine.compat = call.cluster.compat();
-    let (action, errors) = engine.run(docker::Invocation {
+    let (action, errors) = engine.run(docker::DockerCall {
         words,
         ask: call.ask,
         nodes: if daemon.is_some() { Vec::new() } else { node_containers(call) },
@@ -118,7 +118,7 @@ pub(super) fn run_engine(
 }
 
 /// Returns the node whose daemon a command is for, or `None` for that of the user's machine.
-fn daemon_node(call: &Invocation<'_, '_>) -> Option<Str> {
+fn daemon_node(call: &ClusterToolCall<'_, '_>) -> Option<Str> {
     if let Some(root) = &call.files.root {
         return call.cluster.current_cluster().is("minikube").then(|| root.hostname.clone());
     }
@@ -160,7 +160,7 @@ fn stop_pod_container(
     true
 }
 
-fn node_containers(call: &Invocation<'_, '_>) -> Vec<NodeContainer> {
+fn node_containers(call: &ClusterToolCall<'_, '_>) -> Vec<NodeContainer> {
     let (image, command) = match call.cluster.current_cluster().preset {
         Some("kind") => ("kindest/node", "/usr/local/bin/entrypoint /sbin/init"),
         Some("k3d") => ("rancher/k3s", "/bin/k3d-entrypoint.sh"),
@@ -179,7 +179,7 @@ fn node_containers(call: &Invocation<'_, '_>) -> Vec<NodeContainer> {
     call.nodes().into_iter().map(container).collect()
 }
 
-fn exec_on_node(call: &mut Invocation<'_, '_>, args: &[&str]) -> Option<ProgramAction> {
+fn exec_on_node(call: &mut ClusterToolCall<'_, '_>, args: &[&str]) -> Option<ProgramAction> {
     if !matches!(call.cluster.current_cluster().preset, Some("minikube" | "kind" | "k3d")) {
         return None;
     }

@@ -6,10 +6,10 @@ use base::Str;
 use kubectl::failure::{Result, fail};
 use runtime::{Image, Reference};
 
-use super::Invocation;
+use super::ClusterToolCall;
 use crate::workstation::containers::take_engine;
 
-impl Invocation<'_, '_> {
+impl ClusterToolCall<'_, '_> {
     /// Puts images, or the archives of `docker save`, on these nodes.
     pub(super) fn load_images(&mut self, names: &[String], nodes: &[Str]) -> Result<()> {
         for name in require_some(names)? {

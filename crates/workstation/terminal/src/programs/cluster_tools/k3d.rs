@@ -13,7 +13,7 @@ use kubectl::kubeconfig::HOME;
 use shell::ProgramAction;
 
 use super::lifecycle::STARTUP;
-use super::{Invocation, Subcommand, Tool, node_count};
+use super::{ClusterToolCall, Subcommand, Tool, node_count};
 use crate::programs::Launch;
 
 const TOOL: Tool = Tool {
@@ -53,17 +53,17 @@ pub(crate) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
     Some(TOOL.run(launch))
 }
 
-fn name_or_default(call: &Invocation<'_, '_>, name: Option<&str>) -> Str {
+fn name_or_default(call: &ClusterToolCall<'_, '_>, name: Option<&str>) -> Str {
     name.unwrap_or(call.default_name()).into()
 }
 
 /// Returns the cluster that the first argument names.
-fn first_name(call: &Invocation<'_, '_>, args: &Args) -> Str {
+fn first_name(call: &ClusterToolCall<'_, '_>, args: &Args) -> Str {
     name_or_default(call, args.words.first().map(String::as_str))
 }
 
 /// Returns the clusters that the arguments name.
-fn names(call: &Invocation<'_, '_>, args: &Args) -> Vec<Str> {
+fn names(call: &ClusterToolCall<'_, '_>, args: &Args) -> Vec<Str> {
     if args.is("all") {
         return call.clusters().into_iter().map(|cluster| cluster.name).collect();
     }
@@ -73,7 +73,7 @@ fn names(call: &Invocation<'_, '_>, args: &Args) -> Vec<Str> {
     }
 }
 
-fn delete(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn delete(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let deleted = call.delete_all(&names(call, args), None)?;
     if deleted.is_empty() {
         return call.print("INFO No clusters found\n");
@@ -82,7 +82,7 @@ fn delete(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.print_deleted(deleted.iter().map(line).collect())
 }
 
-fn stop(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn stop(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let names = names(call, args);
     names.iter().try_for_each(|name| call.stop(name))?;
     call.print(
@@ -90,13 +90,13 @@ fn stop(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     )
 }
 
-fn start(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn start(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let [name] = &names(call, args)[..] else { return fail("Orrery runs one cluster at a time") };
     call.start(name)?;
     call.print_after(STARTUP, format!("INFO Started cluster '{name}'\n"))
 }
 
-fn list(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn list(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     args.words.iter().try_for_each(|name| call.find(name).map(drop))?;
     let mut clusters = call.clusters();
     clusters.retain(|cluster| {
@@ -117,7 +117,7 @@ fn list(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.print_table(&rows)
 }
 
-fn list_nodes(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn list_nodes(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let cluster = &*call.cluster;
     let platform = cluster.current_cluster();
 
@@ -134,7 +134,7 @@ fn header(args: &Args, text: &str) -> String {
     if args.is("no-headers") { String::new() } else { text.into() }
 }
 
-fn create_nodes(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn create_nodes(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.require_current(&name_or_default(call, args.text("cluster")))?;
     let [name] = &args.words[..] else { return fail("specify one name for the node") };
     super::lifecycle::check_name(name)?;
@@ -150,7 +150,7 @@ fn create_nodes(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAct
 }
 
 /// Returns the node that the only argument names, with or without the prefix `k3d-`.
-fn named_node(call: &Invocation<'_, '_>, args: &Args) -> Result<Str> {
+fn named_node(call: &ClusterToolCall<'_, '_>, args: &Args) -> Result<Str> {
     let [name] = &args.words[..] else { return fail("specify one node") };
     if !call.cluster.current_cluster().is(call.tool) {
         return fail("no k3d cluster is running");
@@ -158,31 +158,31 @@ fn named_node(call: &Invocation<'_, '_>, args: &Args) -> Result<Str> {
     call.node(&format!("k3d-{name}")).or_else(|_| call.node(name))
 }
 
-fn delete_node(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn delete_node(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let node = named_node(call, args)?;
     call.delete_node(&node, "INFO Successfully deleted 1 node(s)!")
 }
 
-fn power(call: &mut Invocation<'_, '_>, args: &Args, is_on: bool) -> Result<ProgramAction> {
+fn power(call: &mut ClusterToolCall<'_, '_>, args: &Args, is_on: bool) -> Result<ProgramAction> {
     let node = named_node(call, args)?;
     call.set_power(&node, is_on);
     call.print("")
 }
 
-fn import_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn import_images(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.require_usable(&name_or_default(call, args.text("cluster")))?;
     call.load_images(&args.words, &call.nodes())?;
     let count = args.words.len();
     call.print(format!("INFO Successfully imported {count} image(s) into 1 cluster(s)\n"))
 }
 
-fn print_kubeconfig(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn print_kubeconfig(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let text = call.kubeconfig_of(&first_name(call, args))?;
     call.print(text)
 }
 
 /// Writes a cluster's entries to a kubeconfig, and prints that file's path.
-fn merge(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn merge(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = first_name(call, args);
     let path = match args.text("output") {
         Some("-") => return print_kubeconfig(call, args),

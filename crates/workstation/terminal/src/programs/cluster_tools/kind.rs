@@ -11,7 +11,7 @@ use kubectl::json_ext::{JsonExt, scalar};
 use shell::ProgramAction;
 
 use super::lifecycle::STARTUP;
-use super::{Invocation, Subcommand, Tool, node_count, node_label, port_mapping};
+use super::{ClusterToolCall, Subcommand, Tool, node_count, node_label, port_mapping};
 use crate::access::ClusterSpec;
 use crate::programs::Launch;
 
@@ -60,15 +60,15 @@ pub(crate) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
 }
 
 /// Returns the cluster name that the flag or the environment gives.
-fn chosen_name(call: &Invocation<'_, '_>, args: &Args) -> Option<Str> {
+fn chosen_name(call: &ClusterToolCall<'_, '_>, args: &Args) -> Option<Str> {
     args.text("name").map(Str::from).or_else(|| call.variable("KIND_CLUSTER_NAME"))
 }
 
-fn name(call: &Invocation<'_, '_>, args: &Args) -> Str {
+fn name(call: &ClusterToolCall<'_, '_>, args: &Args) -> Str {
     chosen_name(call, args).unwrap_or_else(|| call.default_name().into())
 }
 
-fn create(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn create(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     if call.awaits_config(args) {
         return Ok(ProgramAction::Reads);
     }
@@ -94,7 +94,11 @@ fn create(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
 }
 
 /// Applies a configuration file.
-fn configure(call: &mut Invocation<'_, '_>, file: &Json, spec: &mut ClusterSpec) -> Result<()> {
+fn configure(
+    call: &mut ClusterToolCall<'_, '_>,
+    file: &Json,
+    spec: &mut ClusterSpec,
+) -> Result<()> {
     if file.text("kind") != "Cluster" || file.text("apiVersion") != "kind.x-k8s.io/v1alpha4" {
         return fail(
             "the configuration needs kind: Cluster and apiVersion: kind.x-k8s.io/v1alpha4",
@@ -131,7 +135,7 @@ fn configure(call: &mut Invocation<'_, '_>, file: &Json, spec: &mut ClusterSpec)
 }
 
 fn configure_node(
-    call: &mut Invocation<'_, '_>,
+    call: &mut ClusterToolCall<'_, '_>,
     node: &Json,
     number: usize,
     spec: &mut ClusterSpec,
@@ -168,7 +172,11 @@ fn configure_node(
 }
 
 /// Rejects unknown fields, and notes the ones that have no effect.
-fn check_fields(call: &mut Invocation<'_, '_>, object: &Json, simulated: &[&str]) -> Result<()> {
+fn check_fields(
+    call: &mut ClusterToolCall<'_, '_>,
+    object: &Json,
+    simulated: &[&str],
+) -> Result<()> {
     for (key, _) in object.fields().iter().filter(|(key, _)| !simulated.contains(&key.as_str())) {
         if !IGNORED_FIELDS.contains(&key.as_str()) {
             return fail(format!("unable to decode config: field {key} not found"));
@@ -178,13 +186,13 @@ fn check_fields(call: &mut Invocation<'_, '_>, object: &Json, simulated: &[&str]
     Ok(())
 }
 
-fn delete(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn delete(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = name(call, args);
     call.delete_all(std::slice::from_ref(&name), args.text("kubeconfig"))?;
     call.print_deleted(format!("Deleting cluster \"{name}\" ...\n"))
 }
 
-fn delete_several(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn delete_several(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let names: Vec<Str> = match args.is("all") {
         true => call.clusters().into_iter().map(|cluster| cluster.name).collect(),
         false if args.words.is_empty() => return fail("no cluster names provided"),
@@ -194,7 +202,7 @@ fn delete_several(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
     call.print_deleted(deleted.iter().map(|name| format!("Deleted cluster \"{name}\"\n")).collect())
 }
 
-fn list_clusters(call: &mut Invocation<'_, '_>, _: &Args) -> Result<ProgramAction> {
+fn list_clusters(call: &mut ClusterToolCall<'_, '_>, _: &Args) -> Result<ProgramAction> {
     let lines: String =
         call.clusters().iter().map(|cluster| format!("{}\n", cluster.name)).collect();
     if lines.is_empty() {
@@ -203,24 +211,24 @@ fn list_clusters(call: &mut Invocation<'_, '_>, _: &Args) -> Result<ProgramActio
     call.print(lines)
 }
 
-fn list_nodes(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn list_nodes(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.require_usable(&name(call, args))?;
     let lines: String = call.nodes().iter().map(|node| format!("{node}\n")).collect();
     call.print(lines)
 }
 
-fn print_kubeconfig(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn print_kubeconfig(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let text = call.kubeconfig_of(&name(call, args))?;
     call.print(text)
 }
 
-fn export(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn export(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let access = call.find(&name(call, args))?.access;
     call.select(&access, args.text("kubeconfig"))?;
     call.print(format!("Set kubectl context to \"{}\"\n", access.context))
 }
 
-fn load_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn load_images(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.require_usable(&name(call, args))?;
     let nodes = match args.text("nodes") {
         Some(list) => list.split(',').map(|name| call.node(name)).collect::<Result<_>>()?,

@@ -8,7 +8,7 @@ use kubectl::kubeconfig::{Access, Source};
 use shell::ProgramAction;
 use shell::files::join;
 
-use super::Invocation;
+use super::ClusterToolCall;
 use crate::access::{ClusterInfo, ClusterSpec};
 use crate::workstation::node_mounts::with_stored_files;
 
@@ -24,7 +24,7 @@ pub(super) struct Listed {
     pub nodes: usize,
 }
 
-impl Invocation<'_, '_> {
+impl ClusterToolCall<'_, '_> {
     /// Returns the tool's clusters, oldest first.
     pub(super) fn clusters(&self) -> Vec<Listed> {
         let mut clusters = Vec::new();

@@ -19,7 +19,7 @@ use shell::ProgramAction;
 
 use super::docker::ACTIVE_DAEMON;
 use super::lifecycle::STARTUP;
-use super::{Invocation, Subcommand, Tool, node_count, port_mapping};
+use super::{ClusterToolCall, Subcommand, Tool, node_count, port_mapping};
 use crate::access::Unit;
 use crate::programs::Launch;
 
@@ -100,19 +100,19 @@ pub(crate) fn run(launch: &mut Launch<'_, '_>) -> Option<ProgramAction> {
 }
 
 /// Returns the name of the cluster that a command is for.
-fn profile(call: &Invocation<'_, '_>, args: &Args) -> Str {
+fn profile(call: &ClusterToolCall<'_, '_>, args: &Args) -> Str {
     let chosen = args.text("profile").map(Str::from).or_else(|| call.variable("MINIKUBE_PROFILE"));
     let chosen = chosen.or_else(|| config::selected_profile(call));
     chosen.unwrap_or_else(|| call.default_name().into())
 }
 
 /// Fails unless the command's cluster is running.
-fn require_running(call: &Invocation<'_, '_>, args: &Args) -> Result<()> {
+fn require_running(call: &ClusterToolCall<'_, '_>, args: &Args) -> Result<()> {
     call.require_usable(&profile(call, args))
 }
 
 /// Returns the node with this name, which may leave out the profile as in `m02`, or the first node.
-fn node(call: &Invocation<'_, '_>, args: &Args, name: Option<&str>) -> Result<Str> {
+fn node(call: &ClusterToolCall<'_, '_>, args: &Args, name: Option<&str>) -> Result<Str> {
     match name {
         Some(name) => {
             call.node(&format!("{}-{name}", profile(call, args))).or_else(|_| call.node(name))
@@ -121,7 +121,7 @@ fn node(call: &Invocation<'_, '_>, args: &Args, name: Option<&str>) -> Result<St
     }
 }
 
-fn start(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn start(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = profile(call, args);
     let values = |flag| args.all(flag).into_iter().flat_map(|list| list.split(','));
     values("addons").try_for_each(|addon| addons::find(addon).map(drop))?;
@@ -158,13 +158,13 @@ fn start(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.run_script(&steps.join(" && "))
 }
 
-fn stop(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn stop(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = profile(call, args);
     call.stop(&name)?;
     call.print(format!("* Stopped \"{name}\".\n"))
 }
 
-fn delete(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn delete(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let names: Vec<Str> = match args.is("all") {
         true => call.clusters().into_iter().map(|cluster| cluster.name).collect(),
         false => vec![profile(call, args)],
@@ -178,7 +178,7 @@ fn delete(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.print_deleted(names.iter().map(line).collect())
 }
 
-fn status(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn status(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = profile(call, args);
     call.require_addressed(&name)?;
 
@@ -205,7 +205,7 @@ fn status(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
     Ok(ProgramAction::Ends { after: base::Duration::ZERO, out: text, err: String::new(), status })
 }
 
-fn list_profiles(call: &mut Invocation<'_, '_>, _: &Args) -> Result<ProgramAction> {
+fn list_profiles(call: &mut ClusterToolCall<'_, '_>, _: &Args) -> Result<ProgramAction> {
     let mut rows = String::from("PROFILE\tDRIVER\tIP\tSTATUS\tNODES\n");
     for cluster in call.clusters() {
         let status = if cluster.is_running { "OK" } else { "Stopped" };
@@ -216,7 +216,7 @@ fn list_profiles(call: &mut Invocation<'_, '_>, _: &Args) -> Result<ProgramActio
 }
 
 /// Prints the cluster that commands are for, or selects another.
-fn select_profile(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn select_profile(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = match &args.words[..] {
         [] => {
             let current = profile(call, args);
@@ -239,7 +239,7 @@ fn select_profile(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
 }
 
 /// A run is the same in every host, so the notes have to be true with and without a page.
-fn dashboard(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn dashboard(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     if let Some(terminal) = call.ask.process.terminal {
         call.cluster.workstation_mut().request_resources(terminal as usize);
@@ -250,26 +250,26 @@ fn dashboard(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction
     call.print("")
 }
 
-fn update_context(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn update_context(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = profile(call, args);
     let access = call.find(&name)?.access;
     call.select(&access, None)?;
     call.print(format!("* Current context is \"{name}\"\n"))
 }
 
-fn ip(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn ip(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     let node = node(call, args, args.text("node"))?;
     let ip = call.cluster.node_ip(&node).expect("a node has an address");
     call.print(format!("{ip}\n"))
 }
 
-fn ssh(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn ssh(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let node = node(call, args, args.text("node"))?;
     Ok(call.ssh(&node, &operands(args)))
 }
 
-fn kubectl(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn kubectl(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let words = [vec!["kubectl".to_owned()], operands(args)].concat();
     let script: Vec<String> = words.iter().map(|word| base::words::shell_quote(word)).collect();
     call.run_script(&script.join(" "))
@@ -280,7 +280,7 @@ fn operands(args: &Args) -> Vec<String> {
     args.words.iter().chain(args.after_dashes.iter().flatten()).cloned().collect()
 }
 
-fn docker_env(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn docker_env(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     if args.text("shell").is_some_and(|shell| !matches!(shell, "bash" | "sh" | "zsh")) {
         return fail("this terminal's shell is bash");
     }
@@ -295,13 +295,13 @@ fn docker_env(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramActio
     call.print(format!("export DOCKER_HOST=\"tcp://{ip}:2376\"\nexport {ACTIVE_DAEMON}={name}\n"))
 }
 
-fn load_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn load_images(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     call.load_images(&args.words, &call.nodes())?;
     call.print("")
 }
 
-fn build_image(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn build_image(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     let nodes = if args.is("all") { call.nodes() } else { vec![node(call, args, None)?] };
 
@@ -314,13 +314,13 @@ fn build_image(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramActi
     Ok(super::docker::run_engine(call, &words, &nodes))
 }
 
-fn remove_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn remove_images(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     call.remove_images(&args.words)?;
     call.print("")
 }
 
-fn list_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn list_images(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     let nodes = call.nodes();
     let runtimes = nodes.iter().filter_map(|node| call.cluster.container_runtime(node));
@@ -329,14 +329,14 @@ fn list_images(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramActi
     call.print(lines.into_iter().collect::<String>())
 }
 
-fn list_nodes(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn list_nodes(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     let line = |node: &Str| Some(format!("{node}\t{}\n", call.cluster.node_ip(node)?));
     let text: String = call.nodes().iter().filter_map(line).collect();
     call.print(text)
 }
 
-fn add_node(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn add_node(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let name = profile(call, args);
     call.require_current(&name)?;
     let node = call.add_node(None)?;
@@ -344,18 +344,18 @@ fn add_node(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction>
 }
 
 /// Returns the node that a `node` subcommand names.
-fn named_node(call: &Invocation<'_, '_>, args: &Args) -> Result<Str> {
+fn named_node(call: &ClusterToolCall<'_, '_>, args: &Args) -> Result<Str> {
     call.require_current(&profile(call, args))?;
     let [name] = &args.words[..] else { return fail("specify one node") };
     node(call, args, Some(name))
 }
 
-fn delete_node(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+fn delete_node(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let node = named_node(call, args)?;
     call.delete_node(&node, &format!("* Node {node} was successfully deleted."))
 }
 
-fn power(call: &mut Invocation<'_, '_>, args: &Args, is_on: bool) -> Result<ProgramAction> {
+fn power(call: &mut ClusterToolCall<'_, '_>, args: &Args, is_on: bool) -> Result<ProgramAction> {
     let node = named_node(call, args)?;
     call.set_power(&node, is_on);
     let verb = if is_on { "started" } else { "stopped" };

@@ -7,7 +7,7 @@ use kubectl::json_ext::{JsonExt, scalar};
 use shell::ProgramAction;
 
 use super::super::lifecycle::STARTUP;
-use super::super::{Invocation, node_count, node_label, port_mapping};
+use super::super::{ClusterToolCall, node_count, node_label, port_mapping};
 use crate::access::ClusterSpec;
 
 pub(super) const FLAGS: &[Flag] = &[
@@ -38,7 +38,7 @@ const LISTS: [(&str, &str, &str); 4] = [
     ("options.k3s.nodeLabels", "label", "k3s-node-label"),
 ];
 
-pub(super) fn run(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn run(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     if call.awaits_config(args) {
         return Ok(ProgramAction::Reads);
     }
@@ -67,7 +67,11 @@ pub(super) fn run(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
 }
 
 /// Adds the settings of a configuration file. The command line takes precedence.
-fn add_file_as_flags(call: &mut Invocation<'_, '_>, file: &Json, args: &mut Args) -> Result<()> {
+fn add_file_as_flags(
+    call: &mut ClusterToolCall<'_, '_>,
+    file: &Json,
+    args: &mut Args,
+) -> Result<()> {
     if file.text("kind") != "Simple" || !file.text("apiVersion").starts_with("k3d.io/") {
         return fail("the configuration needs kind: Simple and apiVersion: k3d.io/v1alpha5");
     }
@@ -94,7 +98,11 @@ fn add_file_as_flags(call: &mut Invocation<'_, '_>, file: &Json, args: &mut Args
     Ok(())
 }
 
-fn configure(call: &mut Invocation<'_, '_>, args: &Args, spec: &mut ClusterSpec) -> Result<()> {
+fn configure(
+    call: &mut ClusterToolCall<'_, '_>,
+    args: &Args,
+    spec: &mut ClusterSpec,
+) -> Result<()> {
     for flag in args.all("port") {
         let (ports, nodes) = split_filters(flag, spec.workers)?;
         let mut mapping = port_mapping(call, ports, &spec.ports)?;

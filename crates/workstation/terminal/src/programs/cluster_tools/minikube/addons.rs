@@ -8,7 +8,7 @@ use kubectl::failure::{Result, fail, not_simulated};
 use kubectl::flags::Args;
 use shell::ProgramAction;
 
-use super::{Invocation, require_running};
+use super::{ClusterToolCall, require_running};
 use crate::ClusterAccess;
 use crate::access::Addon;
 
@@ -58,7 +58,7 @@ pub(super) fn find(name: &str) -> Result<Option<Addon>> {
     Ok(Some(*addon))
 }
 
-pub(super) fn list(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn list(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     let profile = super::profile(call, args);
 
@@ -70,7 +70,7 @@ pub(super) fn list(call: &mut Invocation<'_, '_>, args: &Args) -> Result<Program
     call.print_table(&rows)
 }
 
-pub(super) fn enable(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn enable(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let (name, Some(addon)) = chosen(call, args)? else { return explain_dashboard(call) };
 
     let mut steps = Vec::new();
@@ -86,7 +86,7 @@ pub(super) fn enable(call: &mut Invocation<'_, '_>, args: &Args) -> Result<Progr
     call.run_script(&steps.join(" && "))
 }
 
-pub(super) fn disable(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn disable(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let (name, Some(addon)) = chosen(call, args)? else { return explain_dashboard(call) };
     let manifest = shell_quote(&call.cluster.addon_manifest(addon));
     call.run_script(&format!(
@@ -95,12 +95,12 @@ pub(super) fn disable(call: &mut Invocation<'_, '_>, args: &Args) -> Result<Prog
     ))
 }
 
-fn explain_dashboard(call: &mut Invocation<'_, '_>) -> Result<ProgramAction> {
+fn explain_dashboard(call: &mut ClusterToolCall<'_, '_>) -> Result<ProgramAction> {
     call.note(&format!("{NO_DASHBOARD}, and needs no add-on"));
     call.print("")
 }
 
-fn chosen<'a>(call: &Invocation<'_, '_>, args: &'a Args) -> Result<(&'a str, Option<Addon>)> {
+fn chosen<'a>(call: &ClusterToolCall<'_, '_>, args: &'a Args) -> Result<(&'a str, Option<Addon>)> {
     require_running(call, args)?;
     let [name] = &args.words[..] else { return fail("specify one add-on") };
     Ok((name, find(name)?))

@@ -9,7 +9,7 @@ use kubectl::kubeconfig::HOME;
 use shell::ProgramAction;
 use shell::files::Kind;
 
-use super::Invocation;
+use super::ClusterToolCall;
 
 /// The setting with the cluster that `minikube profile NAME` has selected.
 pub(super) const PROFILE: &str = "profile";
@@ -75,7 +75,7 @@ impl Takes {
     }
 }
 
-pub(super) fn set(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn set(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let [name, text] = &args.words[..] else {
         return fail("usage: minikube config set PROPERTY_NAME PROPERTY_VALUE");
     };
@@ -99,7 +99,7 @@ pub(super) fn set(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
     call.print("")
 }
 
-pub(super) fn get(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn get(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let [name] = &args.words[..] else { return fail("usage: minikube config get PROPERTY_NAME") };
     let Some(value) = load(call)?.get(name).map(scalar) else {
         let text = "Error: specified key could not be found in config\n";
@@ -108,25 +108,29 @@ pub(super) fn get(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramA
     call.print(value + "\n")
 }
 
-pub(super) fn unset(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn unset(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let [name] = &args.words[..] else { return fail("usage: minikube config unset PROPERTY_NAME") };
     store(call, name, None)?;
     call.print("")
 }
 
-pub(super) fn view(call: &mut Invocation<'_, '_>, _: &Args) -> Result<ProgramAction> {
+pub(super) fn view(call: &mut ClusterToolCall<'_, '_>, _: &Args) -> Result<ProgramAction> {
     let settings = load(call)?;
     let line = |(name, value): &(Str, Json)| format!("- {name}: {}\n", scalar(value));
     call.print(settings.fields().iter().map(line).collect::<String>())
 }
 
 /// Returns the cluster that commands are for, if one has been selected.
-pub(super) fn selected_profile(call: &Invocation<'_, '_>) -> Option<Str> {
+pub(super) fn selected_profile(call: &ClusterToolCall<'_, '_>) -> Option<Str> {
     load(call).ok()?.get(PROFILE)?.as_str().map(Str::from)
 }
 
 /// Changes or removes a setting.
-pub(super) fn store(call: &mut Invocation<'_, '_>, name: &str, value: Option<Json>) -> Result<()> {
+pub(super) fn store(
+    call: &mut ClusterToolCall<'_, '_>,
+    name: &str,
+    value: Option<Json>,
+) -> Result<()> {
     let mut settings = load(call)?;
     settings.remove(name);
     if let Some(value) = value {
@@ -142,7 +146,7 @@ pub(super) fn store(call: &mut Invocation<'_, '_>, name: &str, value: Option<Jso
     written.or_else(|why| fail(format!("write {path}: {why}")))
 }
 
-fn load(call: &Invocation<'_, '_>) -> Result<Json> {
+fn load(call: &ClusterToolCall<'_, '_>) -> Result<Json> {
     let path = format!("{HOME}/{FILE}");
     let Some(text) = call.files.read(&path) else { return Ok(Json::object()) };
     match Json::parse(text.as_bytes()) {

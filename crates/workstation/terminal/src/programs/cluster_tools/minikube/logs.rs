@@ -11,7 +11,7 @@ use runtime::node_tools::ToolCall;
 use shell::ProgramAction;
 use shell::files::join;
 
-use super::{Invocation, node, profile};
+use super::{ClusterToolCall, node, profile};
 use crate::programs::{crictl, run_node_tool};
 
 pub(super) const FLAGS: &[Flag] =
@@ -20,7 +20,7 @@ pub(super) const FLAGS: &[Flag] =
 /// The number of lines of each log, without `--length`.
 const DEFAULT_LENGTH: i64 = 60;
 
-pub(super) fn run(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn run(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     call.require_addressed(&profile(call, args))?;
     let node = node(call, args, args.text("node"))?;
     if !call.cluster.has_power(&node) {

@@ -9,7 +9,7 @@ use kubectl::text::tab::Tabs;
 use network::IpAddr;
 use shell::ProgramAction;
 
-use super::{Invocation, node, require_running};
+use super::{ClusterToolCall, node, require_running};
 
 pub(super) const FLAGS: &[Flag] =
     &[text("namespace").short('n'), switch("url"), switch("https"), switch("all")];
@@ -20,13 +20,13 @@ const TUNNEL_DELAY: Duration = Duration::secs(2);
 /// The exit status for SVC_UNREACHABLE.
 const UNREACHABLE_STATUS: i32 = 115;
 
-pub(super) fn list(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn list(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let ip = node_ip(call, args)?;
     let services = services_in(call, args.text("namespace").unwrap_or_default());
     call.print_table(&table(&services, ip, args))
 }
 
-pub(super) fn show(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn show(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     let ip = node_ip(call, args)?;
     let namespace = args.text("namespace").unwrap_or("default");
     let mut services = services_in(call, namespace);
@@ -76,7 +76,7 @@ pub(super) fn show(call: &mut Invocation<'_, '_>, args: &Args) -> Result<Program
 
 /// Whether a selected Pod is in the Running phase, ready or not. To minikube, a Service without a
 /// selector selects every Pod of its namespace.
-fn has_running_pod(call: &Invocation<'_, '_>, service: &Service) -> bool {
+fn has_running_pod(call: &ClusterToolCall<'_, '_>, service: &Service) -> bool {
     let objects = call.cluster.list_objects(Pod::INFO, &service.metadata.namespace);
     objects.iter().filter_map(|object| object.get::<Pod>()).any(|pod| {
         pod.status.phase == "Running"
@@ -84,7 +84,7 @@ fn has_running_pod(call: &Invocation<'_, '_>, service: &Service) -> bool {
     })
 }
 
-pub(super) fn tunnel(call: &mut Invocation<'_, '_>, args: &Args) -> Result<ProgramAction> {
+pub(super) fn tunnel(call: &mut ClusterToolCall<'_, '_>, args: &Args) -> Result<ProgramAction> {
     require_running(call, args)?;
     if call.cluster.has_own_load_balancers() {
         return fail("this cluster has its own load balancers, and needs no tunnel");
@@ -100,13 +100,13 @@ pub(super) fn tunnel(call: &mut Invocation<'_, '_>, args: &Args) -> Result<Progr
     call.print_after(TUNNEL_DELAY, "* Tunnel successfully started\n")
 }
 
-fn node_ip(call: &Invocation<'_, '_>, args: &Args) -> Result<IpAddr> {
+fn node_ip(call: &ClusterToolCall<'_, '_>, args: &Args) -> Result<IpAddr> {
     require_running(call, args)?;
     Ok(call.cluster.node_ip(&node(call, args, None)?).expect("a node has an address"))
 }
 
 /// Returns the Services of a namespace, or of all for an empty one.
-fn services_in(call: &Invocation<'_, '_>, namespace: &str) -> Vec<Service> {
+fn services_in(call: &ClusterToolCall<'_, '_>, namespace: &str) -> Vec<Service> {
     let objects = call.cluster.list_objects(Service::INFO, namespace);
     objects.iter().filter_map(|object| object.get::<Service>()).cloned().collect()
 }
