@@ -35,7 +35,7 @@ const FILE_BYTES_MAX = 64 * 1024 * 1024;
 const CHANGE_MARGIN_PX = 100;
 
 /**
- * `ShownFile` and `FileView` in `crates/model/protocol/src/files.rs`, and `ScriptState` in `web/src/panel/editor.rs`.
+ * `ShownFile` and `FileView` in `crates/model/protocol/src/files.rs`, and `ScriptState` in `web/src/places/files.rs`.
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, is_markdown?: boolean, download?: string, folder?: string,
  *   is_scene?: boolean, program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number, cursor?: {number: number, line: number}}} FileView

@@ -1,5 +1,5 @@
 // @ts-check
-// Links the editor's lines to the diagram while the Manifest pane is open. See `web/src/canvas/manifest.rs`.
+// Links the editor's lines to the diagram while the Manifest pane is open. See `web/src/widgets/manifest.rs`.
 import { Decoration, EditorView, ViewPlugin } from "@codemirror/view";
 
 /**

@@ -157,7 +157,7 @@ export class ChapterFigure {
     event.preventDefault();
     const link = await this.#cluster.link().catch(() => this.#playgroundLinks[0].href);
     try {
-      // By this, `web/src/panel/guide_links.rs` knows that the link is the reader's own, and where it came from.
+      // By this, `web/src/widgets/guide_links.rs` knows that the link is the reader's own, and where it came from.
       sessionStorage.setItem("orrery:chapter", location.pathname + new URL(link).hash);
     } catch {
       // Storage is blocked, so it opens like any other link.

@@ -1,6 +1,6 @@
 // @ts-check
 // Notices that a file of this build is no longer on the site, as after a deployment, so that only a reload can help.
-// `web/src/panel/crash/outdated.rs` tells the user.
+// `web/src/app/crash/outdated.rs` tells the user.
 
 /** The statuses that say that a file doesn't exist. Any other failure may be temporary. */
 const GONE_STATUSES = [404, 410];

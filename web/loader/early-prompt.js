@@ -1,6 +1,6 @@
 // @ts-check
 // The prompt in the placeholder of index.html. It keeps what is typed or clicked until the cluster is live, and then
-// `web/src/panel/terminal/early_input.rs` takes that over.
+// `web/src/places/terminal/early_input.rs` takes that over.
 
 /** Where focusing a field opens no on-screen keyboard. The sizes are those of `web/src/page/sizes.rs`. */
 const DESKTOP = "(min-width: 768px) and (min-height: 500px) and (not (pointer: coarse))";

@@ -1,5 +1,5 @@
 // @ts-check
-// Links the page's later modules into its first. `web/src/deferred.rs` asks for them by index.
+// Links the page's later modules into its first. `web/src/platform/deferred.rs` asks for them by index.
 import { retried } from "./downloads.js";
 
 /** The modules of the running page. */

@@ -7,7 +7,7 @@ import { EarlyPrompt } from "./early-prompt.js";
 const PLAYGROUND_RUN = /^#(own\/|cluster\/|\d)/;
 
 /**
- * Reads a setting, like `web/src/storage.rs`.
+ * Reads a setting, like `web/src/platform/storage.rs`.
  * @param {string} name
  */
 export function setting(name) {
@@ -18,7 +18,7 @@ export function setting(name) {
   }
 }
 
-/** Applies the user's theme, like `web/src/theme.rs`, unless a figure's article has chosen one. */
+/** Applies the user's theme, like `web/src/platform/theme.rs`, unless a figure's article has chosen one. */
 export function applyTheme() {
   const preferred = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
   document.documentElement.dataset.theme ??= setting("theme") ?? preferred;

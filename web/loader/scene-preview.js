@@ -1,5 +1,5 @@
 // @ts-check
-// Steps through the stills of the built-in scenes until the live page has drawn the same stage. `web/src/handover.rs` is the other end.
+// Steps through the stills of the built-in scenes until the live page has drawn the same stage. `web/src/connection/handover.rs` is the other end.
 import { finishAnimations } from "./animations.js";
 import { choiceButtons, escaped, sceneFrame, stepButtons } from "./preview-markup.js";
 import { QueuedTap, pressHandle } from "./queued-tap.js";

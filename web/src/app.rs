@@ -1,9 +1,18 @@
 //! The root component, which owns the page state and arranges the panes.
 
+mod announce;
+pub mod crash;
+mod dialogs;
+mod divider;
+pub mod full_app_link;
+mod header;
 mod keyboard;
-mod menus;
+mod navigation;
 mod panes;
+mod saving;
 mod tabs;
+mod unanswered;
+mod visit;
 mod window;
 
 use std::rc::Rc;
@@ -12,24 +21,26 @@ use i18n::t;
 use protocol::View;
 use yew::prelude::*;
 
-use crate::canvas::{focus, focus_now, found};
+use crate::activities::present::use_present_mode;
 use crate::connection::{use_bus, use_commands};
-use crate::deferred;
-use crate::navigation::{self, use_navigation};
+use crate::operations::remote;
 use crate::page::{
-    Action, Arrangement, Bus, Column, LayoutAction, LayoutState, Page, Phase, PresentState,
-    SavingState, Screen, Sizes, Tab, window_size,
+    Action, Arrangement, Bus, Column, LayoutAction, LayoutState, Page, Phase, PresentState, Screen,
+    Sizes, Tab, TourState, window_size,
 };
-use crate::panel::announce::Announce;
-use crate::panel::crash::Crash;
-use crate::panel::details::TourState;
-use crate::panel::divider::dividers;
-use crate::panel::faults;
-use crate::panel::present::use_present_mode;
-use crate::panel::tab_bar::{TabBar, TabBarProps};
-use crate::panel::toast::{toasts, use_notice_expiry, use_toast_placement};
-use crate::presentation::Presentation;
-pub use menus::close_menus;
+use crate::platform::dom::found;
+use crate::platform::focus::{focus, focus_now};
+use crate::platform::{deferred, menus};
+use crate::runs::location;
+use crate::runs::presentation::Presentation;
+use crate::runs::saving_state::SavingState;
+use crate::widgets::faults;
+use crate::widgets::tab_bar::{TabBar, TabBarProps};
+use crate::widgets::toast::{toasts, use_notice_expiry, use_toast_placement};
+use announce::Announce;
+use crash::Crash;
+use divider::dividers;
+use navigation::use_navigation;
 
 /// Renders the full application.
 #[component]
@@ -42,7 +53,7 @@ pub fn App() -> Html {
             present: PresentState { presentation, ..PresentState::default() },
             ..Page::default()
         };
-        page.loaded_at(navigation::address())
+        page.loaded_at(location::address())
     });
     let bus = use_bus(&page);
     use_commands(&page, &bus);
@@ -54,8 +65,8 @@ pub fn App() -> Html {
     use_toast_placement();
     use_present_mode(&page, &bus);
     use_course(&page, &bus);
-    crate::saving::use_saving(&page, &bus);
-    crate::unanswered::use_unanswered_commands(&page, &bus);
+    saving::use_saving(&page, &bus);
+    unanswered::use_unanswered_commands(&page, &bus);
     let keyboard = keyboard::use_keyboard();
 
     let side = &page.run.side;
@@ -180,7 +191,7 @@ fn use_course(page: &Page, bus: &Bus) {
         shows_list && page.learn.course.is_none() && page.visit.is_none(),
         move |is_needed| {
             if *is_needed {
-                crate::panel::remote::load_course(&bus);
+                remote::load_course(&bus);
             }
         },
     );

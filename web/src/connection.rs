@@ -1,35 +1,36 @@
 //! Connects the page to its worker: chooses the initial cluster, and routes commands and messages.
 
+mod handover;
+
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Command, FileCommand, Message, Micros, Start, Subscription, TerminalCommand, TerminalMessage,
-    TimeCommand, TimeMessage, View,
+    Clock, Command, DecisionCommand, FileCommand, Message, Micros, Mode, Start, Subscription,
+    TerminalCommand, TerminalMessage, TimeCommand, TimeMessage, View,
 };
 use yew::prelude::*;
 
-use crate::autosave::Autosave;
-use crate::display::moment;
-use crate::frame_pacing::FramePacer;
-use crate::handover::use_handover;
-use crate::language;
-use crate::notice_action::NoticeAction;
+use crate::gate;
+use crate::kit::display::moment;
+use crate::operations::{backup, lessons, remote, saved_exam, scene_link};
+use crate::page::terminal::screen::TerminalAction;
 use crate::page::{
-    Action, Bus, DialogAction, Guest, Notice, Page, Phase, PlaceAction, PresentAction,
-    SimulatorAction, ToastAction,
+    Action, Bus, DialogAction, Draft, Guest, Notice, NoticeAction, Page, Phase, PlaceAction,
+    PresentAction, SimulatorAction, ToastAction,
 };
-use crate::panel::gate;
-use crate::panel::learn::{self, exam};
-use crate::panel::terminal::TerminalAction;
-use crate::panel::{bookmarks, class, editor, scene_file};
-use crate::presentation;
-use crate::query::{self, is_figure};
-use crate::run_address;
-use crate::window_events::use_window_event;
-use crate::worker_handle::WorkerHandle;
-use crate::{backup, lms, navigation, saved_runs, stored_files};
+use crate::platform::focus::focus;
+use crate::platform::query::{self, is_figure};
+use crate::platform::window_events::use_window_event;
+use crate::platform::{deferred, language};
+use crate::runs::autosave::Autosave;
+use crate::runs::location::{self, address, write};
+use crate::runs::start::start_from_url;
+use crate::runs::{lms, run_address, saved_runs, stored_files};
+use crate::worker::frame_pacing::FramePacer;
+use crate::worker::handle::WorkerHandle;
+use handover::use_handover;
 
 type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
 
@@ -83,7 +84,7 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
                 if let Command::Boot { start } = &command {
                     act.emit(booting(start));
                 }
-                if bookmarks::leaves(&command) {
+                if leaves_displayed_time(&command) {
                     act.emit(Action::Present(PresentAction::Moved));
                 }
                 send_to(&worker, command.clone());
@@ -113,7 +114,7 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
                         suspended_worker.borrow().iter().for_each(WorkerHandle::leave);
                     }
                     act.emit(Action::Guest(Some(guest.clone())));
-                    navigation::record_visit(&guest, &link);
+                    record_visit(&guest, &link);
                     start(&worker, &act, (&pacer, &autosave), Some(Start::Share(link)));
                 }
                 None if suspended_worker.borrow().is_none() => {}
@@ -201,8 +202,8 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
         let pacer = shared.2.clone();
         use_window_event("keydown", move |_| pacer.typed());
     }
-    editor::use_requested_file(&page.editor.draft, &shared.0.send);
-    let loaded_modules = crate::deferred::use_loaded_count();
+    use_requested_file(&page.editor.draft, &shared.0.send);
+    let loaded_modules = deferred::use_loaded_count();
     Bus { language: (*current_language).clone(), loaded_modules, diagnosis, ..shared.0.clone() }
 }
 
@@ -328,15 +329,15 @@ fn start(
                 Message::Terminal(TerminalMessage::Attached(commands)) if !commands.is_empty() => {
                     autosave.commands_continued();
                 }
-                Message::OpenLink(fragment) => navigation::go(fragment),
-                Message::Course(_) => crate::panel::remote::keep_course(),
+                Message::OpenLink(fragment) => location::go(fragment),
+                Message::Course(_) => remote::keep_course(),
                 Message::Fetch(request) => {
                     let notify =
                         act.reform(|text| Action::Toast(ToastAction::Show(Notice::of(text))));
-                    return crate::panel::remote::fetch(request, notify, send_download.clone());
+                    return remote::fetch(request, notify, send_download.clone());
                 }
                 Message::Files(protocol::FileMessage::SceneLink(link)) => {
-                    crate::deferred::SCENE.run(|| scene_file::copy_link(link, &reply, &act));
+                    deferred::SCENE.run(|| scene_link::copy_link(link, &reply, &act));
                 }
                 Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
                 Message::Refused { .. } => {
@@ -356,7 +357,7 @@ fn start(
                     gate::download(&reply, report.clone(), name, "text/html");
                 }
                 Message::Crashed { .. } => autosave.crashed(),
-                Message::ExamDrawn(text) => exam::begin(text),
+                Message::ExamDrawn(text) => saved_exam::begin(text),
                 Message::Lesson(None) => {
                     has_lesson.set(false);
                     if !is_guest {
@@ -366,7 +367,7 @@ fn start(
                 Message::Lesson(Some(lesson)) => {
                     // The rules stay until the lesson closes, although the address changes earlier.
                     if !has_lesson.replace(true) && !is_guest {
-                        let rules = learn::rules(&lesson.card.name);
+                        let rules = lessons::rules(&lesson.card.name);
                         let is_locked = rules.is_exam || rules.locks_solution;
                         gate::set_lesson_locked(is_locked);
                         if is_locked {
@@ -450,34 +451,6 @@ fn apply_show_param(show: &mut Option<Subscription>) {
     }
 }
 
-/// Returns the cluster that the page's URL names.
-pub fn start_from_url() -> Start {
-    let Some(location) = web_sys::window().map(|window| window.location()) else {
-        return Start::Default;
-    };
-    if let Some(link) = class::link() {
-        return class::start(link);
-    }
-    start_of(&location.search().unwrap_or_default(), &run_address::hash())
-}
-
-fn start_of(search: &str, hash: &str) -> Start {
-    let bench = query::value(search, "bench");
-    if let Some((nodes, pods)) = bench.and_then(|size| size.split_once(['/', 'x']))
-        && let (Ok(nodes), Ok(pods)) = (nodes.parse(), pods.parse())
-    {
-        return Start::Bench { nodes, pods };
-    }
-    if hash.starts_with(run_address::OWN) {
-        return Start::Default;
-    }
-    let hash = presentation::split(hash).map_or(hash, |(_, link)| link);
-    // Email and chat apps add spaces around links, which browsers encode as %20.
-    let hash = hash.trim_start_matches('#').replace("%20", "");
-    let hash = hash.trim();
-    if hash.is_empty() { Start::Default } else { Start::Share(format!("#{hash}")) }
-}
-
 /// Tells the worker which views are open, which object is selected and which step to play.
 #[hook]
 pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
@@ -510,7 +483,7 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
     }
 
     // A scene has no Details, so a tap on an object must not download the worker's code for it.
-    let inspects = page.activity.scene().is_none() || crate::deferred::has(crate::deferred::REST);
+    let inspects = page.activity.scene().is_none() || deferred::has(deferred::REST);
     let selected = if inspects { page.run.side.selected.clone() } else { None };
     let send = bus.send.clone();
     use_effect_with((running, selected), move |(running, selected)| {
@@ -520,39 +493,48 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
     });
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// Adds the history entry of a visit, from which Forward and a reload can open it again.
+pub fn record_visit(guest: &Guest, link: &str) {
+    // Slides are restored from the open notes, so they need no link.
+    if *guest != Guest::Notes {
+        write(&address().with_mode(Some(Mode::Visit)), true, &guest.encode(link).into());
+    }
+}
 
-    fn check(search: &str, hash: &str, want: Start) {
-        assert_eq!(start_of(search, hash), want);
+/// Returns whether a command moves away from the time being shown.
+pub fn leaves_displayed_time(command: &Command) -> bool {
+    match command {
+        Command::Time(
+            TimeCommand::Keep
+            | TimeCommand::Annotate { .. }
+            | TimeCommand::Who { .. }
+            | TimeCommand::Rename { .. },
+        ) => false,
+        Command::Time(_)
+        | Command::Clock(Clock::Play | Clock::Step)
+        | Command::Terminal(TerminalCommand::Run { .. })
+        | Command::Follow(_)
+        | Command::Decision(DecisionCommand::Previous | DecisionCommand::Next)
+        | Command::Fault(_) => true,
+        _ => false,
     }
+}
 
-    #[test]
-    fn empty_url_opens_the_default_cluster() {
-        check("", "", Start::Default);
-        check("?embed=1", "#", Start::Default);
-        check("", "#own/3", Start::Default);
-    }
-    #[test]
-    fn a_fragment_is_a_share_link() {
-        check("", "#13.abc.x", Start::Share("#13.abc.x".into()));
-    }
-    #[test]
-    fn trims_spaces_around_a_link() {
-        check("", "#13.abc.x%20", Start::Share("#13.abc.x".into()));
-    }
-    #[test]
-    fn a_lesson_has_a_short_link_with_its_step() {
-        check("", "#lesson/self-heal/2", Start::Share("#lesson/self-heal/2".into()));
-    }
-    #[test]
-    fn presentation_link_opens_its_run() {
-        check("", "#tour/5.pod..a/13.abc.x", Start::Share("#13.abc.x".into()));
-    }
-    #[test]
-    fn query_starts_a_benchmark() {
-        check("?bench=100/1000", "", Start::Bench { nodes: 100, pods: 1000 });
-        check("?bench=many", "", Start::Default);
-    }
+/// Adds the text that the user chose to edit to the run's files, and focuses the editor.
+#[hook]
+pub fn use_requested_file(draft: &Draft, send: &Callback<Command>) {
+    let send = send.clone();
+    use_effect_with(draft.clone(), move |draft| {
+        if draft.number == 0 {
+            return;
+        }
+
+        // A command's file is in the tree already.
+        if draft.program.is_none() {
+            let file =
+                FileCommand::Add { name: draft.name.to_string(), text: draft.text.to_string() };
+            send.emit(Command::Files(file));
+        }
+        focus(".editor .rich");
+    });
 }

@@ -11,25 +11,27 @@ use i18n::t;
 use protocol::{Action, Command, ROWS, SCENE, SCENES, SceneAddress, Stop, UserAction, View};
 use yew::prelude::*;
 
+use crate::activities::present::command::{CommandLine, SceneLine};
+use crate::activities::present::scene_stage::scene_stage;
 use crate::app::App;
-use crate::canvas::{Canvas, manifest_button};
-use crate::connection::{start_from_url, use_bus, use_commands};
-use crate::deferred;
-use crate::display::moment;
+use crate::app::crash::Crash;
+use crate::app::full_app_link::{full_app_link, link_to};
+use crate::connection::{use_bus, use_commands};
+use crate::kit::display::moment;
+use crate::kit::status_icon::Symbol;
 use crate::page::{self, Bus, LayoutAction, Page, Phase};
-use crate::panel::crash::Crash;
-use crate::panel::details::action_button;
-use crate::panel::editor::Editor;
-use crate::panel::faults;
-use crate::panel::present::command::{CommandLine, SceneLine};
-use crate::panel::scene_stage::scene_stage;
-use crate::panel::terminal::{self, Terminal};
-use crate::panel::toast::{toasts, use_notice_expiry};
-use crate::query;
-use crate::run_address;
-use crate::status_icon::Symbol;
-use crate::timeline::{Timeline, play};
-use crate::window_events::use_window_event;
+use crate::places::diagram::canvas::Canvas;
+use crate::places::files::Editor;
+use crate::places::terminal::{self, Terminal};
+use crate::places::timeline::{Timeline, play};
+use crate::platform::window_events::use_window_event;
+use crate::platform::{deferred, query};
+use crate::runs::location;
+use crate::runs::start::start_from_url;
+use crate::widgets::buttons::action_button;
+use crate::widgets::faults;
+use crate::widgets::manifest::manifest_button;
+use crate::widgets::toast::{toasts, use_notice_expiry};
 use replay_button::ReplayButton;
 
 /// Starts the page as a figure.
@@ -58,7 +60,7 @@ fn Figure() -> Html {
     bare::use_article_commands(&bus);
     let container = bare::use_container();
     let is_bare = query::param("bare").is_some();
-    let fragment = run_address::hash();
+    let fragment = location::hash();
     let is_known =
         SceneAddress::parse(&fragment).is_some() || SceneAddress::parse_own(&fragment).is_some();
     let show = query::param("show").filter(|name| !name.is_empty() && View::named(name).is_none());
@@ -207,21 +209,6 @@ fn timeline(page: &Page) -> Html {
     html! {
         <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look().cloned()} track={page.run.time.track.clone()} filter={page.filter}
             selected={page.run.side.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} />
-    }
-}
-
-/// Renders the link to the full application. On click, `frame.js` updates it to the current state.
-pub fn full_app_link(name: &str) -> Html {
-    let hash = web_sys::window().and_then(|window| window.location().hash().ok());
-    link_to(format!("./?show={name}{}", hash.unwrap_or_default()))
-}
-
-fn link_to(href: String) -> Html {
-    html! {
-        <a class="button full" {href} target="_blank" aria-label={t!("web-figure-open")} title={t!("web-figure-open")}>
-            <span>{ t!("web-figure-open") }</span>
-            <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M6 3H3v10h10v-3M9 3h4v4M13 3 7.5 8.5" /></svg>
-        </a>
     }
 }
 

@@ -1,53 +1,38 @@
 //! The Yew front end. It renders what the simulator worker sends, and turns user input into worker
 //! commands.
 //!
-//! It has no Kubernetes logic. [`page`] holds the state, the `diagram` crate computes the layout,
-//! and [`canvas`] and [`panel`] render the interface.
+//! It has no Kubernetes logic, and the `diagram` crate computes the layouts. Its modules are layers.
+//! From the bottom up, each imports only those before it:
+//!
+//! - [`platform`]: the browser's APIs, and the marker for code that loads later.
+//! - [`kit`]: small parts that need no state, such as icons, fields and formats.
+//! - [`gate`]: the review of everything that leaves the browser.
+//! - [`worker`]: the simulator's Web Worker and its messages.
+//! - [`runs`]: the addresses of runs, and their saved copies.
+//! - [`page`]: the page's state, its reducer, and the [`Bus`](page::Bus) that leads to both it and the worker.
+//! - [`operations`]: what the controls of several places do, such as opening a run.
+//! - [`connection`]: routes commands and messages between the worker and the state.
+//! - [`widgets`]: components that several places show.
+//! - [`places`]: one module for each place on the screen. A place doesn't import another place.
+//! - [`activities`]: learning, presenting, tutorials, writing a lesson and teaching.
+//! - [`app`]: arranges the places and activities.
+//! - [`figure`]: the smaller root for a diagram that is embedded in an article.
+//!
+//! When two places need the same thing, move it down, or let `app` pass it to both.
 
-mod about;
+mod activities;
 mod app;
-mod autosave;
-mod backup;
-mod board;
-mod canvas;
-mod clipboard;
 mod connection;
-mod deferred;
-mod display;
-mod early_message;
-mod field;
 mod figure;
-mod frame_pacing;
-mod handover;
-mod icon;
-mod import;
-mod js;
-mod keys;
-mod language;
-mod lms;
-mod navigation;
-mod notice_action;
+mod gate;
+mod kit;
+mod operations;
 mod page;
-mod panel;
-mod presentation;
-mod prompt;
-mod query;
-mod readline;
-mod roving_tabindex;
-mod run_address;
-mod saved_runs;
-mod saving;
-mod select;
-mod status_icon;
-mod storage;
-mod stored_files;
-mod student;
-mod theme;
-mod timeline;
-mod track;
-mod unanswered;
-mod window_events;
-mod worker_handle;
+mod places;
+mod platform;
+mod runs;
+mod widgets;
+mod worker;
 
 i18n::catalog!(
     "..",
@@ -71,12 +56,12 @@ i18n::catalog!(
 );
 
 fn main() {
-    deferred::install();
-    if query::is_figure() {
-        deferred::SCENE.run(figure::render);
+    platform::deferred::install();
+    if platform::query::is_figure() {
+        platform::deferred::SCENE.run(figure::render);
         return;
     }
-    run_address::migrate();
-    theme::show(theme::current());
+    runs::run_address::migrate();
+    platform::theme::show(platform::theme::current());
     yew::Renderer::<app::App>::new().render();
 }

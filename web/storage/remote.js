@@ -1,5 +1,5 @@
 // @ts-check
-// Sends every request to another host: for a file that opens by address, and for the worker. `web/src/panel/remote.rs` calls the exports.
+// Sends every request to another host: for a file that opens by address, and for the worker. `web/src/operations/remote.rs` calls the exports.
 
 /**
  * @typedef {object} Result

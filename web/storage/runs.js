@@ -1,5 +1,5 @@
 // @ts-check
-// Saved runs in IndexedDB. `web/src/saved_runs.rs` calls the exports, which answer synchronously from a copy in memory.
+// Saved runs in IndexedDB. `web/src/runs/saved_runs.rs` calls the exports, which answer synchronously from a copy in memory.
 //
 // A tab also keeps its open run in session storage, so a reload gets that run back whatever other tabs did. Tabs take no locks,
 // which plain HTTP lacks. A write checks the record's revision instead, and stores a copy if another tab has changed it.

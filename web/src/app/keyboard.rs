@@ -4,8 +4,8 @@ use js_sys::Reflect;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-use crate::canvas::found;
-use crate::js::property;
+use crate::platform::dom::found;
+use crate::platform::js::property;
 
 /// A keyboard takes more pixels of height than this, and a browser's own bars take fewer.
 const KEYBOARD_HEIGHT_MIN: f64 = 140.0;

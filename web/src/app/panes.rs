@@ -6,27 +6,30 @@ use i18n::t;
 use protocol::View;
 use yew::prelude::*;
 
-use crate::canvas::Canvas;
-use crate::deferred;
+use super::dialogs::Dialogs;
+use super::header::Header;
+use super::visit;
+use crate::activities::author::Author;
+use crate::activities::learn::Learn;
+use crate::activities::learn::exam::ExamBanner;
+use crate::activities::present;
+use crate::activities::teach::{Teach, TeachProps};
+use crate::activities::tutorial::{ScenePane, Tutorial};
+use crate::operations::saved_exam;
 use crate::page::{
     Action, Activity, Arrangement, Bus, Dialog, LayoutAction, Page, Phase, Picture, Screen, Tab,
 };
-use crate::panel::author::Author;
-use crate::panel::compare::{Differences, side_by_side};
-use crate::panel::diagram_bar::{DiagramBar, DiagramBarProps};
-use crate::panel::dialogs::Dialogs;
-use crate::panel::faults::Group;
-use crate::panel::header::Header;
-use crate::panel::learn::Learn;
-use crate::panel::learn::exam::{self, ExamBanner};
-use crate::panel::object_tree::ObjectTree;
-use crate::panel::picker::{Navigation, Rail};
-use crate::panel::resilience::Resilience;
-use crate::panel::resources::Resources;
-use crate::panel::teach::{Teach, TeachProps};
-use crate::panel::tutorial::{ScenePane, Tutorial};
-use crate::panel::{find, present, visit};
-use crate::timeline::Timeline;
+use crate::places::diagram::bar::{DiagramBar, DiagramBarProps};
+use crate::places::diagram::canvas::Canvas;
+use crate::places::diagram::compare::{Differences, side_by_side};
+use crate::places::diagram::object_tree::ObjectTree;
+use crate::places::diagram::picker::{Navigation, Rail};
+use crate::places::diagram::resilience::Resilience;
+use crate::places::diagram::resources::Resources;
+use crate::places::more::find::{self, Scope};
+use crate::places::timeline::Timeline;
+use crate::platform::deferred;
+use crate::widgets::faults::FaultGroup;
 
 /// Renders a pane that a scene hides. A visit that starts with a scene has no code for it until it's needed.
 pub fn in_playground(page: &Page, render: impl FnOnce() -> Html) -> Html {
@@ -54,7 +57,7 @@ pub fn exam_banner(page: &Page) -> Html {
     if is_task && !is_copy && page.screen() == Screen::Learn {
         return Html::default();
     }
-    if !deferred::has(deferred::REST) && !exam::may_be_running() {
+    if !deferred::has(deferred::REST) && !saved_exam::may_be_running() {
         return Html::default();
     }
     deferred::html(|| html! { <ExamBanner address={page.place.address.clone()} {is_copy} /> })
@@ -128,7 +131,7 @@ pub fn teach(page: &Page) -> Html {
 }
 
 /// Renders the diagram area, with the controls that choose what it shows.
-pub fn stage(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
+pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
     let (time, selected) = (&page.run.time, &page.run.side.selected);
     let scene = page.tutorial_scene();
 
@@ -196,7 +199,7 @@ fn view(page: &Page, bus: &Bus) -> Html {
 }
 
 /// Renders the timeline, or a presentation's controls.
-pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
+pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
     let time = &page.run.time;
 
     html! {
@@ -214,11 +217,7 @@ pub fn footer(page: &Page, faults: Rc<Vec<Group>>, bus: &Bus) -> Html {
 pub fn dialogs(page: &Page) -> Html {
     let dialogs = &page.dialogs;
     let about = page.run.side.selected.as_deref().and_then(|key| page.item(key));
-    let scope = if dialogs.open == Some(Dialog::Find) {
-        find::Scope::of(page)
-    } else {
-        find::Scope::default()
-    };
+    let scope = if dialogs.open == Some(Dialog::Find) { Scope::of(page) } else { Scope::default() };
 
     html! {
         <Dialogs dialog={dialogs.open} address={dialogs.address.clone()} share={dialogs.share.clone()}

@@ -3,17 +3,17 @@
 use protocol::UserAction;
 use yew::prelude::*;
 
-use crate::deferred;
+use crate::activities::author;
 use crate::page::{Arrangement, Bus, Column, Page, Tab};
-use crate::panel::author;
-use crate::panel::browser::{self, Browser};
-use crate::panel::details::{Details, DetailsProps};
-use crate::panel::editor::Editor;
-use crate::panel::guide_links::BackToChapter;
-use crate::panel::history::{History, HistoryTab};
-use crate::panel::question::QuestionCard;
-use crate::panel::tab_bar::{expand_button, title};
-use crate::panel::terminal::{self, Terminal};
+use crate::places::browser::{self, Browser};
+use crate::places::details::{Details, DetailsProps};
+use crate::places::files::Editor;
+use crate::places::history::{History, HistoryTab};
+use crate::places::terminal::question::QuestionCard;
+use crate::places::terminal::{self, Terminal};
+use crate::platform::deferred;
+use crate::widgets::guide_links::BackToChapter;
+use crate::widgets::tab_bar::{expand_button, title};
 
 /// Renders the panes. Hidden ones stay mounted, so that their text isn't lost.
 pub fn panes(page: &Page, bus: &Bus) -> Html {

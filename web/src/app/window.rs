@@ -6,15 +6,17 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
-use crate::canvas::focus;
-use crate::keys::{undoes, wants_terminal, wants_to_find};
+use crate::operations::import;
 use crate::page::{
     Action, Bus, Dialog, DialogAction, LayoutAction, Notice, Page, Tab, ToastAction, window_size,
 };
-use crate::panel::count::counted;
-use crate::panel::follow::handle_remote_key;
-use crate::window_events::use_window_event;
-use crate::{import, prompt, theme};
+use crate::places::diagram::count::counted;
+use crate::platform::focus::focus;
+use crate::platform::keys::{undoes, wants_terminal, wants_to_find};
+use crate::platform::theme;
+use crate::platform::window_events::use_window_event;
+use crate::widgets::follow::handle_remote_key;
+use crate::widgets::prompt;
 
 /// Applies the user's theme.
 #[hook]

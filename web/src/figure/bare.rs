@@ -4,15 +4,16 @@ use diagram::still::{NARROW, WIDE};
 use protocol::Stop;
 use yew::prelude::*;
 
-use crate::canvas::{Canvas, use_size};
-use crate::deferred;
-use crate::js::property;
+use crate::activities::present::command::{self, CommandLine, SceneLine};
+use crate::page::terminal::screen::TerminalAction;
 use crate::page::{Action, Bus, Page, Picture};
-use crate::panel::compare;
-use crate::panel::present::command::{self, CommandLine, SceneLine};
-use crate::panel::terminal::TerminalAction;
-use crate::panel::toast::toasts;
-use crate::window_events::use_window_event;
+use crate::places::diagram::canvas::Canvas;
+use crate::places::diagram::compare;
+use crate::platform::deferred;
+use crate::platform::dom::use_size;
+use crate::platform::js::property;
+use crate::platform::window_events::use_window_event;
+use crate::widgets::toast::toasts;
 
 /// The width from which the wide layout is used. A chapter chooses its still by the same rule.
 const WIDE_FROM: f64 = 560.0;

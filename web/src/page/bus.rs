@@ -1,6 +1,7 @@
 //! The context that connects components to the reducer and the worker.
 
-use protocol::{Key, TimeCommand, UserAction, Value};
+use protocol::{BrowserCommand, Key, TimeCommand, UserAction, Value};
+use yew::prelude::*;
 use yew::{AttrValue, Callback};
 
 use super::{Action, Diagnosis, Guest, LayoutAction, Notice, Tab, ToastAction};
@@ -25,7 +26,7 @@ pub struct Bus {
     pub language: AttrValue,
     /// Switches the interface language and saves the choice.
     pub set_language: Callback<AttrValue>,
-    /// How many modules of [deferred](crate::deferred) code have loaded.
+    /// How many modules of [deferred](crate::platform::deferred) code have loaded.
     pub loaded_modules: usize,
     /// Whether the page may say what is wrong. While it's off, `send` refuses requests for explanations.
     pub diagnosis: Diagnosis,
@@ -39,6 +40,11 @@ impl Bus {
         self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
     }
 
+    /// Loads a URL in the Browser tab.
+    pub fn browse(&self, url: &str) {
+        self.send.emit(protocol::Command::Browser(BrowserCommand::Open(url.into())));
+    }
+
     /// Runs a command or injects a fault.
     pub fn perform(&self, deed: &UserAction) {
         match deed {
@@ -46,7 +52,7 @@ impl Bus {
             UserAction::Fault(fault) => self.send.emit(protocol::Command::Fault(fault.clone())),
             UserAction::Open(url) => {
                 self.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Browser)));
-                crate::panel::browser::open(self, url);
+                self.browse(url);
             }
         }
     }
@@ -63,4 +69,11 @@ impl Bus {
             })));
         }
     }
+}
+
+/// Renders the calling component again when the language changes. A component that uses the [`Bus`]
+/// context doesn't need this hook.
+#[hook]
+pub fn use_language() {
+    let _ = use_context::<Bus>();
 }

@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
+use diagram::Board;
 use i18n::t;
 use protocol::{Command, FollowCommand, TimeCommand, View};
 
 use super::traffic::TrafficState;
 use super::{Allowed, Diagnosis, Page, SideState};
-use crate::board::Board;
 
 /// A board as components may see it, and what it was made from.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use diagram::Board;
 use protocol::{Found, LinkCommand, Message};
 use yew::AttrValue;
 
 use super::{Page, Phase, Screen, class};
-use crate::board::Board;
 
 /// The state of the dialogs.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -6,8 +6,8 @@ use i18n::t;
 use protocol::{AppliedLine, CursorRequest, FileMessage, FileView, Problem};
 use yew::AttrValue;
 
+use super::notice_action::NoticeAction;
 use super::{Notice, Page, Tab};
-use crate::notice_action::NoticeAction;
 
 /// The editor's content. The worker announces each run's files itself, with [`FileMessage::Load`].
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -127,7 +127,7 @@ mod tests {
     use yew::Reducible;
 
     use super::*;
-    use crate::page::Action;
+    use crate::page::{Action, test_support};
 
     fn view(text: &str) -> Message {
         let tab = FileTab { path: "web.yaml".into(), is_edited: true };
@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn the_file_of_an_earlier_step_stays_open_without_taking_room() {
         let mut page = Page::default();
-        let first = *crate::page::test_support::lesson("storage");
+        let first = *test_support::lesson("storage");
         page.set_lesson(Some(first.clone().into()));
         page.receive(view("draft"));
         assert!(page.layout.has_editor);

@@ -10,8 +10,8 @@ use protocol::{
     StepOutline,
 };
 
+use super::terminal::screen::TerminalAction;
 use super::{Activity, Page};
-use crate::panel::terminal::TerminalAction;
 
 /// A sequence of slides: the built-in lecture, or one made from a tutorial's notes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

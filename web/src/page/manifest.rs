@@ -6,7 +6,7 @@ use protocol::{Manifest, View};
 use yew::AttrValue;
 
 use super::{Activity, Page, Phase, Tab};
-use crate::query;
+use crate::platform::query;
 
 /// What the manifest shows, and where.
 #[derive(Clone)]

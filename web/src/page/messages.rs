@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use protocol::{FollowCommand, Frame, Message, Question};
 
+use super::simulator::CrashLog;
 use super::{Applied, Notice, Page, Phase, Tab};
-use crate::panel::crash::Report;
 
 impl Page {
     pub(super) fn receive(&mut self, message: Message) {
@@ -25,7 +25,7 @@ impl Page {
             Message::Question(question) => self.set_question(question.map(|question| *question)),
             Message::Bench { json } => self.simulator.bench = Some(Rc::from(json)),
             Message::Crashed { message, seed, log } => {
-                self.simulator.phase = Phase::Crashed(Rc::new(Report { message, seed, log }));
+                self.simulator.phase = Phase::Crashed(Rc::new(CrashLog { message, seed, log }));
             }
 
             Message::Notice { text } => self.toasts.show_with_navigation(Notice::of(text)),

@@ -3,7 +3,7 @@
 use i18n::t;
 use protocol::{Download, UserAction};
 
-use crate::notice_action::NoticeAction;
+use super::notice_action::NoticeAction;
 
 const LIFETIME_MS: u32 = 6_000;
 /// An error gives a problem, its cause and a fix, which take longer to read.
@@ -18,7 +18,7 @@ pub struct ToastState {
     /// The current toast, such as the reason why a link was rejected.
     pub notice: Option<Notice>,
     /// The warnings about a run's limits. Each stays until the user closes it or it no longer applies.
-    /// The one about failed saves is [derived](super::Page::saving_warning) instead.
+    /// The one about failed saves is [derived](crate::page::Page::saving_warning) instead.
     pub warnings: Vec<Notice>,
 }
 

@@ -2,7 +2,7 @@
 //!
 //! The screen isn't stored. It's derived from the address and the activity, so it's the same after
 //! Back, Forward, a reload or a crash. A control changes it by making a [`Request`], which
-//! [`crate::navigation`] carries out.
+//! [`crate::app::navigation`] carries out.
 
 #[cfg(test)]
 mod tests;
@@ -14,7 +14,7 @@ use protocol::{
 };
 
 use super::{Activity, Arrangement, Guest, Page, Phase, ShareState};
-use crate::run_address::LESSON;
+use crate::runs::location::LESSON;
 
 /// What fills the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

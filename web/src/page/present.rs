@@ -5,10 +5,10 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::Micros;
 
+use super::track::Track;
 use super::{Deck, LectureState, Move, Notice, Page, Position, Still};
-use crate::display;
-use crate::panel::bookmarks::name_of;
-use crate::presentation::{Bookmark, Presentation};
+use crate::kit::display::{self, minutes};
+use crate::runs::presentation::{Bookmark, Presentation};
 
 /// The state of the presentation.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -194,7 +194,7 @@ impl Page {
 
     fn bookmark(&self, branch: u32, at: Micros) -> Bookmark {
         let view = self.view;
-        let name = name_of(&self.run.time.track, branch, at);
+        let name = default_bookmark_name(&self.run.time.track, branch, at);
         let name = self.present.presentation.distinct_name(name, at);
         let stage = &self.run.stage;
         let shown = stage.subject.key.as_ref().and_then(|_| self.board(view).focus.clone());
@@ -206,4 +206,11 @@ impl Page {
             name,
         }
     }
+}
+
+/// Returns a bookmark's default name: the last milestone up to `at`, or else the time.
+pub fn default_bookmark_name(track: &Track, branch: u32, at: Micros) -> String {
+    let milestones = track.branch(branch).map(|branch| &branch.milestones[..]).unwrap_or_default();
+    let last = milestones.iter().rfind(|milestone| milestone.at <= at);
+    last.map_or_else(|| minutes(at), |milestone| milestone.text.clone())
 }

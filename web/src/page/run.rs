@@ -5,14 +5,14 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Micros, Milestone, Moment, SceneAddress, Subscription};
 
+use super::notice_action::NoticeAction;
 use super::scene::SceneState;
 use super::stage::StageState;
 use super::time::TimeState;
 use super::traffic::TrafficState;
-use super::{Activity, Applied, LessonRules, Notice, Page, Phase, SideState};
-use crate::display;
-use crate::notice_action::NoticeAction;
-use crate::presentation::Presentation;
+use super::{Activity, Applied, LessonRules, Notice, Page, Phase, SideState, saving};
+use crate::kit::display;
+use crate::runs::presentation::Presentation;
 
 /// Everything that describes the current run. Opening another run replaces it whole, so a field
 /// here can never show data of the previous cluster.
@@ -80,7 +80,7 @@ impl Page {
         }
         self.simulator.phase = Phase::Running;
         if let Some(id) = self.opening.left.take().filter(|_| scene.is_none()) {
-            self.toasts.show(self.saving.notice_of_left_run(id));
+            self.toasts.show(saving::notice_of_left_run(&self.saving, id));
         }
 
         let previous = std::mem::take(&mut self.run);

@@ -9,8 +9,8 @@ use protocol::{
 };
 
 use super::Page;
-use crate::deferred;
-use crate::panel::terminal::Entry;
+use super::terminal::entry::Entry;
+use crate::platform::{deferred, query};
 
 /// The longest output that a card has room for on a phone, in bytes.
 const CARD_BYTES_MAX: usize = 800;
@@ -155,7 +155,7 @@ impl Page {
         let at = match (lecture.stage_at(address), lecture.request) {
             (Some(stage), Some(SceneCommand::Restore(_))) => stage.end,
             // An article asks the worker directly, and may have asked for the stage's end.
-            (Some(stage), None) if open.is_some() && crate::query::is_figure() => stage.end,
+            (Some(stage), None) if open.is_some() && query::is_figure() => stage.end,
             (Some(stage), _) => stage.start,
             (None, _) => 0,
         };
@@ -211,8 +211,8 @@ mod tests {
     use protocol::{SceneMessage, SceneOutline, SceneStatus, StepOutline, TerminalMessage};
 
     use super::*;
+    use crate::page::terminal::screen::TerminalAction;
     use crate::page::{Move, PresentAction, Tab};
-    use crate::panel::terminal::TerminalAction;
 
     fn address(step: usize, stage: usize) -> SceneAddress {
         SceneAddress { scene: 0, step, stage }

@@ -4,9 +4,8 @@ use std::rc::Rc;
 
 use protocol::{Inspection, Key, ProblemList, View, Written};
 
-use super::{Diagnosis, Page, Tab};
-use crate::panel::details::TourState;
-use crate::track::Filter;
+use super::tour::TourState;
+use super::{Diagnosis, Filter, Page, Tab};
 
 /// The state behind Details.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -5,9 +5,8 @@ use std::rc::Rc;
 
 use i18n::t;
 
+use super::notice_action::NoticeAction;
 use super::{EditorState, Notice, Page, PresentState};
-use crate::notice_action::NoticeAction;
-use crate::panel::crash::{REPORTS_MAX, Report};
 
 /// What the page knows about its worker.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -17,7 +16,7 @@ pub struct SimulatorState {
     /// The simulated Kubernetes version.
     pub version: String,
     /// Reports of the crashes that the simulator was restarted after, oldest first.
-    pub reports: Vec<Rc<Report>>,
+    pub reports: Vec<Rc<CrashLog>>,
     /// The number of events that happened while a run was open, in all of the worker's runs.
     pub logged: u32,
     /// The benchmark result, as JSON.
@@ -33,7 +32,7 @@ pub enum Phase {
     /// The cluster is running.
     Running,
     /// The simulator panicked.
-    Crashed(Rc<Report>),
+    Crashed(Rc<CrashLog>),
     /// The worker is unavailable. Holds the reason.
     Lost(String),
 }
@@ -98,3 +97,17 @@ impl Page {
         }
     }
 }
+
+/// The details of a simulator crash.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CrashLog {
+    /// The panic message.
+    pub message: String,
+    /// The run's random seed.
+    pub seed: String,
+    /// The replay log of the run.
+    pub log: String,
+}
+
+/// The maximum number of automatic restarts.
+pub const REPORTS_MAX: usize = 8;

@@ -1,6 +1,6 @@
 //! The size of the window, and the sizes that the user has given the panes.
 
-use crate::storage;
+use crate::platform::storage;
 
 /// The smallest window that shows several panes at once, in pixels.
 const PANES_WIDTH_MIN: f64 = 768.0;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use diagram::Board;
 use i18n::t;
 use protocol::{
     FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage, ResourceTable, Start,
@@ -10,10 +11,12 @@ use protocol::{
 };
 
 use super::conceal::{ShownBoard, ShownTraffic};
+use super::destination::Destination;
 use super::time::Displayed;
-use super::{Page, Screen, Tab};
-use crate::board::Board;
-use crate::panel::picker::{Destination, groups};
+use super::view_groups::view_groups;
+use super::{Action, Page, Screen, Tab};
+use crate::platform::query;
+use crate::runs::start;
 
 /// The state of the diagram area for one run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -163,7 +166,7 @@ impl Page {
             return None;
         }
 
-        let has_link = || matches!(crate::connection::start_from_url(), Start::Share(_));
+        let has_link = || matches!(start::start_from_url(), Start::Share(_));
         let is_replaying = boards.is_empty() && (self.opening.resumed || has_link());
         Some(if is_replaying { t!("web-canvas-replaying") } else { t!("web-loading") })
     }
@@ -288,7 +291,7 @@ impl Page {
     fn continue_from_tab(&mut self, previous: View) {
         let tabs = [previous, self.view].map(Destination::Diagram);
         if previous == self.view
-            || !groups().any(|group| tabs.iter().all(|tab| group.contains(*tab)))
+            || !view_groups().any(|group| tabs.iter().all(|tab| group.contains(*tab)))
         {
             return;
         }
@@ -370,7 +373,7 @@ impl Page {
         let is_guided =
             !self.allowed().examples || run.time.story().is_some() || self.view.is_inside();
         let is_chosen = is_guided || self.is_adding_example() || run.time.is_split();
-        if !is_chosen && !crate::query::is_figure() {
+        if !is_chosen && !query::is_figure() {
             self.run.stage.focus.remove(&View::Application);
             self.show(View::Application);
         }
@@ -446,6 +449,11 @@ impl Page {
             }
         }
     }
+}
+
+/// Returns the action that opens the Resources view on all objects of a kind.
+pub fn show_all_resources(kind: &str) -> Action {
+    Action::Stage(StageAction::Resources(Some(Listing { kind: kind.into(), ..Listing::default() })))
 }
 
 #[cfg(test)]

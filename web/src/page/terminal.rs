@@ -1,23 +1,30 @@
 //! Applies commands and their output to the terminal, and decides when it opens.
 
+mod attach;
+pub mod entry;
+mod persist;
+mod replayed;
+pub mod screen;
+
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{FollowCommand, Micros, TerminalMessage};
 
-use super::{Applied, Notice, Page, Tab};
-use crate::notice_action::NoticeAction;
-use crate::panel::terminal::{TerminalAction, one_line, transcript};
+use super::notice_action::NoticeAction;
+use super::{Activity, Applied, Arrangement, Notice, Page, Screen, Tab};
+use entry::{one_line, transcript};
+use screen::TerminalAction;
 
 impl Page {
     /// Returns whether the terminal begins with the welcome.
     pub fn shows_welcome(&self) -> bool {
-        self.run.has_welcome && self.activity == super::Activity::Playground
+        self.run.has_welcome && self.activity == Activity::Playground
     }
 
     /// Returns whether the playground's run, such as that of a link, is still on its way.
     pub fn is_playground_opening(&self) -> bool {
-        !self.run.has_diagram && self.activity == super::Activity::Playground
+        !self.run.has_diagram && self.activity == Activity::Playground
     }
 
     pub(super) fn apply_terminal(&mut self, action: TerminalAction) {
@@ -45,7 +52,7 @@ impl Page {
         if let TerminalMessage::Edit { name, text, program } = message {
             self.edit(&name, &text);
             self.editor.draft.program = program;
-            self.present.shows_editor = self.screen() == super::Screen::Present;
+            self.present.shows_editor = self.screen() == Screen::Present;
             return;
         }
 
@@ -63,12 +70,12 @@ impl Page {
         self.limit_output();
 
         // Like Vim, the pager takes the whole column.
-        if opens_pager && self.arrangement() == super::Arrangement::Columns {
+        if opens_pager && self.arrangement() == Arrangement::Columns {
             self.open_tab(Tab::Terminal);
         }
 
         // Only the terminal can stop a command that is still running.
-        if attaches && self.screen() == super::Screen::Play && !self.editor_replaces_terminal() {
+        if attaches && self.screen() == Screen::Play && !self.editor_replaces_terminal() {
             self.reveal(Tab::Terminal);
         }
 
@@ -147,7 +154,7 @@ mod tests {
 
     use super::*;
     use crate::page::{Column, LayoutAction, StageAction, ToastAction};
-    use crate::panel::terminal::shown_command;
+    use crate::places::terminal::shown_command;
 
     /// Runs a command that prints `text` and exits with `code`, or else waits for input.
     fn run(page: &mut Page, text: &str, code: Option<i32>) {

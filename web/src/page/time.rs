@@ -11,10 +11,10 @@ use protocol::{
 };
 use yew::AttrValue;
 
+use super::notice_action::NoticeAction;
+use super::track::Track;
 use super::{Notice, Page};
-use crate::notice_action::NoticeAction;
-use crate::presentation::Presentation;
-use crate::track::Track;
+use crate::runs::presentation::Presentation;
 
 const LOG_MAX: usize = 200;
 /// With more branches than this, the page asks whether to delete the oldest.

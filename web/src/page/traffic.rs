@@ -4,9 +4,9 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::{Requests, Trace, WebPage};
+use yew::prelude::*;
 
 use super::Page;
-use crate::panel::browser::BrowserState;
 
 const TRACES_MAX: usize = 30;
 
@@ -33,4 +33,13 @@ impl Page {
     pub(super) fn show_web_page(&mut self, web_page: WebPage) {
         Rc::make_mut(&mut self.run.traffic.browser).page = Some(web_page);
     }
+}
+
+/// The Browser tab's part of the page state.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct BrowserState {
+    /// The page being shown.
+    pub page: Option<WebPage>,
+    /// The address of a Service, which the tab offers until there is a page.
+    pub suggested_url: Option<AttrValue>,
 }

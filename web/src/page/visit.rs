@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::Mode;
 
-use super::Page;
+use super::{Activity, Page};
 
 /// The cluster that is visited.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,7 +75,7 @@ impl Page {
 
         if let Some(guest) = guest {
             // The files of a deck's commands may change before it's presented again.
-            if let super::Activity::Tutorial(tutorial) = &mut self.activity {
+            if let Activity::Tutorial(tutorial) = &mut self.activity {
                 tutorial.command_scene = None;
             }
 
@@ -106,8 +106,7 @@ impl Page {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::Dialog;
-    use crate::page::Tab;
+    use crate::page::{Dialog, Tab};
 
     #[test]
     fn restores_the_page_after_viewing_two_clusters() {

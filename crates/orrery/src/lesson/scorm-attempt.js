@@ -27,7 +27,7 @@
  */
 
 /**
- * Finds the attempt that this launch continues, and defines the globals that `web/src/lms.rs` uses.
+ * Finds the attempt that this launch continues, and defines the globals that `web/src/runs/lms.rs` uses.
  * @param {ScormApi} api An initialized LMS.
  * @param {string} lesson The lesson's class link.
  */
@@ -169,7 +169,7 @@ async function trackAttempt(api, lesson) {
 
   const { savedAt, run } = parseSuspendData(attempt.suspendData);
 
-  /** The signed-in student and their saved run. Read by `web/src/lms.rs`. */
+  /** The signed-in student and their saved run. Read by `web/src/runs/lms.rs`. */
   const student = {
     id,
     name: get("core.student_name") || id,

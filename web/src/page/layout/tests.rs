@@ -4,8 +4,8 @@ use protocol::{Futures, ProblemList, TimeMessage};
 
 use super::Tab::{Browser, Details, Diagram, Files, History, Terminal, Text};
 use super::*;
+use crate::page::terminal::screen::TerminalAction;
 use crate::page::test_support;
-use crate::panel::terminal::TerminalAction;
 
 const TABS: [Tab; 7] = [Text, Diagram, Files, Browser, Details, History, Terminal];
 const WINDOWS: [WindowSize; 3] = [WindowSize::Wide, WindowSize::Medium, WindowSize::Phone];

@@ -13,8 +13,10 @@ use yew::Reducible;
 
 use super::*;
 use crate::page::test_support::lesson;
-use crate::page::{Action, Allowed, Diagnosis, LessonRules, Move, PresentAction, SimulatorAction};
-use crate::page::{Arrangement, DialogAction};
+use crate::page::{
+    Action, Allowed, Arrangement, Diagnosis, DialogAction, LessonRules, Move, PresentAction,
+    SimulatorAction,
+};
 use work::Work;
 
 const OWN: &str = "#own/1";

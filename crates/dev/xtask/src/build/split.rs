@@ -3,7 +3,7 @@
 //! The worker is split by profiles: `wasm-split` instruments every function, the scripts `rehearse.js`
 //! and `profile-common.js` in `web/tools` play each kind of visit on a virtual clock, and
 //! `plan-modules.js` groups the functions by the visits that call them. The page is split by static
-//! analysis, at the entry points of `web/src/deferred.rs`. The same binaries always give the same split.
+//! analysis, at the entry points of `web/src/platform/deferred.rs`. The same binaries always give the same split.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

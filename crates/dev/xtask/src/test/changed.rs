@@ -351,7 +351,7 @@ mod tests {
         check_edited("crates/kubernetes/scheduler/src/queue.rs", "i18n scheduler scenarios::");
         check_edited("crates/diagrams/diagram/src/svg.rs", "diagram i18n layout::");
         check_edited("tests/scenarios/pod.md", "scenarios::");
-        check_edited("web/src/panel.rs", "i18n web +page");
+        check_edited("web/src/places.rs", "i18n web +page");
     }
 
     #[test]
@@ -389,7 +389,7 @@ mod tests {
 
     #[test]
     fn the_page_does_not_affect_the_simulator() {
-        check("web/src/panel.rs", "i18n web +page");
+        check("web/src/places.rs", "i18n web +page");
         check("web/loader/start.js", "+scripts +clients +page");
     }
 

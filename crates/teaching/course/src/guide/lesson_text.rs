@@ -1,6 +1,6 @@
 //! Renders a lesson's text as the static HTML that the page shows until its code has arrived.
 //!
-//! The elements and classes are those of `web/src/panel/learn/prose.rs`, so that no line moves then.
+//! The elements and classes are those of `web/src/widgets/prose.rs`, so that no line moves then.
 
 use std::rc::Rc;
 

@@ -6,9 +6,10 @@ use i18n::t;
 use protocol::{Annotations, AttachedCommand, Message, TerminalMessage, TimeMessage};
 
 use super::Tab;
-use crate::notice_action::NoticeAction;
-use crate::page::{Action, Guest, SavingState, SimulatorAction, UnsavedRun, WriteStatus};
-use crate::panel::terminal::TerminalAction;
+use crate::page::notice_action::NoticeAction;
+use crate::page::terminal::screen::TerminalAction;
+use crate::page::{Action, Guest, SimulatorAction};
+use crate::runs::saving_state::{SavingState, UnsavedRun, WriteStatus};
 
 /// What the worker and the storage have. A run's ID is its address.
 #[derive(Default)]

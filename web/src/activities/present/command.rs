@@ -1,0 +1,408 @@
+//! The command line of Present mode: the last command in large type, its output, and the field for
+//! the next one.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use base::shell_lines::joined_lines;
+use i18n::t;
+use protocol::{
+    Command, FIRST_OWN_SCENE, FollowCommand, FuturesCommand, SceneAddress, TerminalCommand,
+    TimeCommand,
+};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::{choices, on_move, skip_wait};
+use crate::kit::display::minutes;
+use crate::kit::icon::{self, icon};
+use crate::kit::readline::History;
+use crate::page::terminal::entry::{Entry, one_line};
+use crate::page::terminal::screen::{TerminalActivity, TerminalScreen};
+use crate::page::{Action, Bus, LayoutAction, Move, OutputPlace, Page, Screen};
+use crate::places::history::bookmarks;
+use crate::places::terminal::{asks_for_command, shown_command};
+use crate::platform::focus::{DIAGRAM, focus};
+use crate::widgets::buttons;
+use crate::widgets::follow::Follow;
+use crate::widgets::prompt::{Prompt, PromptOptions, Reader, key_press, use_prompt};
+
+/// How many lines the smallest block of output shows at once.
+const VISIBLE_LINES_MIN: usize = 6;
+/// The longest command and output that fit on one line together, in characters.
+const LINE_CHARS_MAX: usize = 104;
+
+/// Properties of [`CommandLine`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CommandLineProps {
+    /// The terminal, whose open tab runs the commands.
+    pub terminal: Rc<TerminalScreen>,
+    /// What the open scene adds, if there is one.
+    pub scene: Option<SceneLine>,
+    /// How many of the last commands didn't lead to the displayed cluster.
+    #[prop_or_default]
+    pub skipped: usize,
+    /// What follows the command. See [`status`].
+    pub children: Html,
+}
+
+/// What a scene's stage changes about the command line.
+#[derive(Clone, PartialEq)]
+pub struct SceneLine {
+    address: SceneAddress,
+    /// The ID of the scene's own last command.
+    command: Option<u32>,
+    /// Where the stage shows that command's output, if it does.
+    output: Option<OutputPlace>,
+    /// Whether that command is about something else than the stage.
+    hides_command: bool,
+    choices: Option<Html>,
+    /// What Next is going to undo, or why there is no Next.
+    warning: Option<String>,
+}
+
+impl SceneLine {
+    /// Returns whether an entry is the scene's own command or fault, rather than the user's.
+    fn has_run(&self, entry: &Entry) -> bool {
+        entry.echo || self.command == Some(entry.id)
+    }
+
+    /// Returns what stands beside the scene's own command, or `None` if its output needs a block.
+    ///
+    /// A built-in scene's output takes no space from the diagram. In a user's scene or on a slide, output
+    /// that is too long for a card does. So does an error, because its last line rarely has the cause.
+    fn inline_output(&self, entry: &Entry, can_open_block: bool) -> Option<String> {
+        if self.output == Some(OutputPlace::Card) {
+            Some(String::new())
+        } else if can_open_block && self.output == Some(OutputPlace::Block) {
+            None
+        } else if can_open_block && entry.has_failed() && self.address.scene >= FIRST_OWN_SCENE {
+            inline_output(entry)
+        } else {
+            Some(last_line(entry))
+        }
+    }
+
+    /// Leaves out the prediction's choices, and the warning about Next.
+    pub fn without_controls(self) -> SceneLine {
+        SceneLine { choices: None, warning: None, ..self }
+    }
+}
+
+/// Returns what the open scene changes about the command line.
+pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
+    let address = page.activity.scene()?.address;
+    Some(SceneLine {
+        address,
+        command: page.scene_command().map(|entry| entry.id),
+        output: page.stage_output().map(|(place, _)| place),
+        hides_command: page.emphasized_stage().is_some_and(|it| it.hides_command),
+        choices: choices::choices(page, bus),
+        warning: warning(page),
+    })
+}
+
+fn warning(page: &Page) -> Option<String> {
+    let status = page.activity.scene()?.status;
+    let lecture = page.lecture()?;
+    let Some(next) = lecture.target(Move::Next) else {
+        // The reader's scene pane and a single scene file aren't lectures, so they announce no end.
+        if lecture.is_from_notes && page.visit.is_none()
+            || lecture.is_scene_file(lecture.position.slide)
+        {
+            return None;
+        }
+        let has_ended = status.is_finished && page.screen() == Screen::Present;
+        let has_more = lecture.slide_range().end < lecture.deck.slides.len();
+        let text = if has_more { t!("present-end-of-first") } else { t!("present-end") };
+        return has_ended.then(|| text.into());
+    };
+    // During Follow, Next goes to the next hop.
+    if lecture.request.is_some() || page.run.time.story().is_some() {
+        return None;
+    }
+    if status.is_improvised {
+        return Some(t!("present-next-discards").into());
+    }
+
+    let time = minutes(lecture.stage()?.end);
+    let rewinds = status.has_run_on && next.slide == lecture.position.slide;
+    rewinds.then(|| t!("present-next-rewinds", time))
+}
+
+/// Renders the line. Longer output takes space from the diagram until it's closed.
+#[component]
+pub fn CommandLine(props: &CommandLineProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let entry = props.terminal.tab().entries.iter().nth_back(props.skipped).map(Rc::as_ref);
+
+    let scene = props.scene.as_ref();
+    let choices = scene.and_then(|scene| scene.choices.clone());
+
+    // The output of a command from before the presentation, or from an earlier stage, is closed,
+    // unless this stage shows it.
+    let last_id = entry.map(|entry| entry.id);
+    let closed = use_state_eq(|| last_id);
+    {
+        let closed = closed.setter();
+        let is_shown = scene.is_some_and(|scene| scene.output.is_some());
+        let earlier = if is_shown { None } else { last_id };
+        use_effect_with(scene.map(|scene| scene.address), move |_| closed.set(earlier));
+    }
+    // A stage that plays again empties the terminal, and then uses the same IDs.
+    if last_id.is_none() {
+        closed.set(None);
+    }
+
+    let entry =
+        entry.filter(|entry| !scene.is_some_and(|it| it.hides_command && it.has_run(entry)));
+    let can_open_block = props.skipped == 0 && *closed != last_id;
+    let inline = entry.and_then(|entry| match scene {
+        Some(scene) if scene.has_run(entry) => scene.inline_output(entry, can_open_block),
+        _ if choices.is_some() => None,
+        _ => inline_output(entry),
+    });
+    let block = if inline.is_none() && can_open_block { entry } else { None };
+    let failed = entry.filter(|entry| entry.has_failed()).map(|_| "failed");
+
+    // The field keeps the focus after Enter, or a corrected command would act as shortcuts. It then
+    // stays transparent until the next key, so that the output shows.
+    let has_run = use_state_eq(|| false);
+    let prompt = use_command_prompt(&props.terminal, has_run.setter(), &bus);
+    let onkeydown = {
+        let prompt = prompt.clone();
+        move |event| on_command_key(&event, &prompt)
+    };
+    let oninput = {
+        let prompt = prompt.clone();
+        move |_| prompt.observe()
+    };
+    let onblur = {
+        let has_run = has_run.setter();
+        move |_| has_run.set(false)
+    };
+
+    let field = prompt.node.clone();
+    let is_hidden = props.terminal.tab().hides_input();
+    {
+        // A half-typed password must not appear when its question ends.
+        let field = field.clone();
+        use_effect_with(is_hidden, move |_| {
+            if let Some(field) = field.cast::<HtmlInputElement>() {
+                field.set_value("");
+            }
+        });
+    }
+    let (field_type, placeholder) = match props.terminal.tab().activity() {
+        _ if is_hidden => ("password", t!("web-terminal-hidden-input")),
+        TerminalActivity::Asking(_) => ("text", t!("web-terminal-stdin")),
+        _ => ("text", "kubectl get pods"),
+    };
+
+    html! {
+        <section class={classes!("present-command", scene.map(|_| "in-scene"))} aria-label={t!("web-command-bar")}>
+            if let Some(warning) = scene.and_then(|scene| scene.warning.clone()) {
+                <p class="next-warning" role="status">{ warning }</p>
+            }
+            <div class="present-line">
+                <div class={classes!(choices.is_some().then_some("has-choices"))}>
+                    if let Some(entry) = entry {
+                        <p class="present-last" role="status">
+                            { command(entry) }<samp class={classes!(failed)}>{ inline.unwrap_or_default() }</samp>
+                        </p>
+                    } else {
+                        <p class="present-last quiet"><span class="for-keyboard">{ t!("present-hint") }</span><span class="for-touch">{ t!("present-hint-touch") }</span></p>
+                    }
+                    <input id="present-command" ref={field} type={field_type} autocomplete="off" autocapitalize="off" spellcheck="false"
+                        aria-label={t!("present-command")} {placeholder} class={classes!(has_run.then_some("has-run"))} {onkeydown} {oninput} {onblur} />
+                    { prompt.note() }
+                    { choices.clone().unwrap_or_default() }
+                </div>
+                { props.children.clone() }
+            </div>
+            if let Some(entry) = block {
+                { output_block(entry, Callback::from(move |_| closed.set(last_id))) }
+            }
+        </section>
+    }
+}
+
+/// Renders all of a command's output, in a block that scrolls.
+fn output_block(entry: &Entry, onclose: Callback<MouseEvent>) -> Html {
+    let mut text = entry.text();
+    let count = entry.dropped + text.lines().count();
+    let has_header = text.lines().next().is_some_and(|line| !line.contains(char::is_lowercase));
+    if entry.dropped > 0 {
+        text = format!("{}\n{text}", t!("web-terminal-dropped", rows = entry.dropped));
+    }
+
+    // The end has a running command's prompt or latest line, and a failed command's error.
+    let shows_end = entry.code != Some(0);
+    let class = classes!(has_header.then_some("is-table"), shows_end.then_some("shows-end"));
+    html! {
+        <div class={classes!("present-output", entry.has_failed().then_some("failed"))}>
+            <pre key={entry.id} {class} tabindex="0" role="region" aria-label={t!("web-terminal-output")}>{ text }</pre>
+            <button type="button" id="close-output" class="button" onclick={onclose}>{ t!("web-close") }</button>
+            if count > VISIBLE_LINES_MIN {
+                <p class="quiet">{ t!("present-output-lines", count) }</p>
+            }
+        </div>
+    }
+}
+
+/// Renders a command. A scene shows a fault as a comment, because no command causes it.
+fn command(entry: &Entry) -> Html {
+    match entry.line.strip_prefix("# ").filter(|_| entry.echo) {
+        Some(comment) => html! { <code class="comment">{ comment }</code> },
+        None => html! { <code title={entry.line.clone()}>{ joined_lines(&entry.line) }</code> },
+    }
+}
+
+/// Returns a command's output, if that fits beside it.
+fn inline_output(entry: &Entry) -> Option<String> {
+    // The command's type is larger.
+    let used = entry.line.chars().count() * 6 / 5;
+    one_line(entry).filter(|it| it.is_empty() || used + it.chars().count() <= LINE_CHARS_MAX)
+}
+
+/// Returns the last line that a command itself printed, even if the scene then interrupted it.
+fn last_line(entry: &Entry) -> String {
+    let output = entry.text();
+    output
+        .trim_end()
+        .trim_end_matches("^C")
+        .trim_end()
+        .lines()
+        .next_back()
+        .unwrap_or_default()
+        .to_owned()
+}
+
+/// Renders the wait that is being skipped, or the button that returns to the step. Escape presses
+/// such a button by its ID.
+pub fn status(page: &Page, bus: &Bus) -> Html {
+    let button = |id: &'static str, label: &'static str, onclick| {
+        html! { <button type="button" {id} class="button soft" {onclick}>{ label }</button> }
+    };
+    let scene = page.activity.scene().map(|scene| scene.status);
+
+    if page.present.shows_editor {
+        return button("close-editor", t!("present-close-editor"), close_editor(page, bus));
+    }
+    if page.run.time.story().is_some() {
+        let end = bus.send.reform(|_| Command::Follow(FollowCommand::End));
+        return button("end-follow", t!("web-follow-end"), end);
+    }
+    if page.off_bookmark() {
+        let (bus, presentation) = (bus.clone(), page.present.presentation.clone());
+        let back = Callback::from(move |_| bookmarks::go(&bus, &presentation, presentation.at));
+        return button("return", t!("web-follow-return"), back);
+    }
+    if page.run.time.look().is_some() && page.present.presentation.at.is_none() {
+        let now = bus.send.reform(|_| Command::Time(TimeCommand::Now));
+        return button("return", t!("web-history-now"), now);
+    }
+    if let Some(length) = scene.and_then(|status| status.skipping) {
+        let text = t!("present-skipping", length = minutes(length));
+        return html! { <span class="skipping" role="status">{ icon(icon::FAST_FORWARD) }{ text }</span> };
+    }
+
+    if page.run.time.futures().is_some_and(|futures| !futures.is_scripted) {
+        let close = buttons::on_futures_click(bus, FuturesCommand::Close);
+        return button("stop-comparing", t!("web-history-stop-comparing"), close);
+    }
+
+    // A scene's own command needs the whole line.
+    let is_scripted = scene.is_some_and(|status| !status.is_improvised);
+    let follow = shown_command(page).and_then(|entry| entry.follow);
+    html! {
+        if !is_scripted {
+            { skip_wait::button(page, bus) }
+            { for follow.map(|what| html! { <Follow {what} /> }) }
+            if scene.is_some() {
+                { button("reset", t!("present-reset"), on_move(bus, Move::Reset)) }
+            }
+        }
+    }
+}
+
+/// Returns a click handler that hides the editor, and ends the command that waits for it.
+fn close_editor(page: &Page, bus: &Bus) -> Callback<MouseEvent> {
+    let (terminal, bus) = (page.terminal.clone(), bus.clone());
+    Callback::from(move |_| {
+        interrupt(&terminal, &bus);
+        bus.act.emit(Action::Layout(LayoutAction::CloseEditor));
+        focus(DIAGRAM);
+    })
+}
+
+/// Interrupts the last command, if it's still running.
+fn interrupt(terminal: &TerminalScreen, bus: &Bus) {
+    if let Some(last) = terminal.tab().entries.last().filter(|last| last.code.is_none()) {
+        bus.send.emit(Command::Terminal(TerminalCommand::Interrupt { id: last.id }));
+    }
+}
+
+/// Connects the field to the open tab. Its history has a scene's commands too, so that a presenter
+/// can vary them.
+#[hook]
+fn use_command_prompt(
+    terminal: &Rc<TerminalScreen>,
+    has_run: UseStateSetter<bool>,
+    bus: &Bus,
+) -> Rc<Prompt> {
+    let tab = terminal.tab();
+    let reader = match tab.entries.iter().rfind(|entry| entry.reads.is_some()) {
+        Some(entry) if asks_for_command(entry) && !tab.hides_input() => Reader::Program(entry.id),
+        Some(entry) => Reader::Question(entry.id),
+        None => Reader::Workstation,
+    };
+
+    let last = tab.entries.last();
+    let history = use_memo((tab.entries.len(), last.map(|entry| entry.line.clone())), |_| {
+        let mut history = History::default();
+        for entry in &tab.entries {
+            history.push(&joined_lines(&entry.line));
+        }
+        RefCell::new(history)
+    });
+
+    let on_line = {
+        let (terminal, bus, history) = (terminal.clone(), bus.clone(), history.clone());
+        Callback::from(move |line: String| {
+            match reader {
+                Reader::Workstation if line.trim().is_empty() => return,
+                Reader::Workstation => interrupt(&terminal, &bus),
+                Reader::Program(_) => history.borrow_mut().push(&line),
+                Reader::Question(_) => {}
+            }
+            has_run.set(true);
+        })
+    };
+
+    use_prompt(PromptOptions {
+        reader,
+        is_hidden: tab.hides_input(),
+        history,
+        choices: terminal.choices.clone(),
+        running: last.iter().filter(|entry| entry.code.is_none()).map(|entry| entry.id).collect(),
+        on_line,
+    })
+}
+
+/// Handles the command line's keys. Escape returns to the diagram.
+fn on_command_key(event: &KeyboardEvent, prompt: &Prompt) {
+    let Some(key) = key_press(event) else { return };
+    if prompt.press(&key) {
+        return event.prevent_default();
+    }
+
+    if key.is_enter() {
+        prompt.enter();
+    } else if key.name == "Escape" {
+        focus(DIAGRAM);
+    } else {
+        return;
+    }
+    event.prevent_default();
+}

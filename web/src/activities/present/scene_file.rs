@@ -1,0 +1,71 @@
+//! What the user can do with a scene's file: edit a copy, and copy its link or its embed code.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Command, SceneCommand};
+use yew::prelude::*;
+
+use crate::operations::open_run;
+use crate::operations::scene_link::{copy, scene_url};
+use crate::page::{Action, Bus, LectureState};
+use crate::places::share::embed_code;
+use crate::runs::location::here;
+
+/// Returns a click handler that asks the worker for the file of the scene with this index.
+pub fn on_edit_copy(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
+    bus.send.reform(move |_| Command::Scene(SceneCommand::File(scene)))
+}
+
+/// Properties of [`OpenCopy`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct OpenCopyProps {
+    /// The file.
+    pub text: Rc<str>,
+    /// Whether the scene plays on a slide of the user's notes.
+    pub is_from_notes: bool,
+}
+
+/// Opens a scene's file in the editor, and renders nothing. The copy of a slide's scene opens beside its
+/// notes. Any other gets a new run, and the user's own run stays saved.
+#[component]
+pub fn OpenCopy(props: &OpenCopyProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let is_from_notes = props.is_from_notes;
+    use_effect_with(props.text.clone(), move |text| {
+        bus.visit.emit(None);
+        if !is_from_notes {
+            open_run::open_new_run(&bus);
+        }
+        bus.act.emit(Action::Edit(text.to_string()));
+    });
+    Html::default()
+}
+
+/// Returns a click handler that copies the URL of the current slide's scene, which has this share link.
+pub fn on_copy_link(link: &str, lecture: &LectureState, bus: &Bus) -> Callback<MouseEvent> {
+    let (link, bus) = (link.to_owned(), bus.clone());
+    let step = first_step(lecture);
+    Callback::from(move |_| {
+        copy(&link, step, scene_url, t!("present-scene-link-copied"), &bus.send, &bus.act);
+    })
+}
+
+/// Like [`on_copy_link`], for the embed code.
+pub fn on_copy_embed_code(link: &str, lecture: &LectureState, bus: &Bus) -> Callback<MouseEvent> {
+    let (link, bus) = (link.to_owned(), bus.clone());
+    let step = first_step(lecture);
+    let scene = lecture.scene_of(lecture.position.slide);
+    let title = scene.map(|scene| scene.title.clone()).unwrap_or_default();
+
+    Callback::from(move |_| {
+        let title = title.clone();
+        let code = move |address: &str| embed_code::scene_code(&here(), "src", address, &title);
+        copy(&link, step, code, t!("present-embed-copied"), &bus.send, &bus.act);
+    })
+}
+
+/// Returns the index in its scene of the first step that the current slide plays.
+fn first_step(lecture: &LectureState) -> usize {
+    lecture.slide().and_then(|slide| slide.steps.first().copied()).unwrap_or_default()
+}

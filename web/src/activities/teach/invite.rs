@@ -1,0 +1,303 @@
+//! The form that creates a class link.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{
+    ClassCommand, ClassLink, ClassMessage, Command, EXAM_PRESETS, Exam, Export, FROM, LessonCard,
+    Locks, Message,
+};
+use yew::prelude::*;
+
+use super::card_title;
+use super::classes::input_value;
+use crate::activities::author::LinkValidation;
+use crate::activities::learn::exam::LIMITS_MINUTES;
+use crate::gate::{Cleared, use_gate};
+use crate::kit::icon;
+use crate::kit::select::Select;
+use crate::operations::job::run_job;
+use crate::operations::saved_exam::seconds;
+use crate::page::{Bus, ShareState};
+use crate::places::share::qr_code;
+use crate::runs::location::{self, url};
+use crate::widgets::buttons::CopyButton;
+
+/// Properties of [`ClassLinkForm`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ClassLinkFormProps {
+    /// The built-in lessons.
+    pub lessons: Rc<Vec<LessonCard>>,
+    /// The lesson or cluster that the teacher came from.
+    pub share: ShareState,
+    /// Called with the link once the teacher has chosen what to assign.
+    pub onassign: Callback<String>,
+}
+
+/// What kind of work is assigned.
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Kind {
+    #[default]
+    Lesson,
+    Track,
+    Exam,
+    Task,
+    Address,
+}
+
+/// The teacher's choices.
+#[derive(Clone, Default, PartialEq)]
+struct Form {
+    kind: Kind,
+    /// The value of the chosen option, or the address. Empty for the first option.
+    choice: String,
+    /// The index of the time limit.
+    limit: usize,
+    locks: Locks,
+    is_touched: bool,
+}
+
+/// The value and label of each option of a list.
+type Options = Vec<(AttrValue, AttrValue)>;
+
+/// Renders the choice of work and help, and the resulting link.
+#[component]
+pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let state = use_state(Form::default);
+    let form = &*state;
+    let tasks = use_tasks(form);
+
+    let options = options(form.kind, props, tasks.as_deref().unwrap_or_default());
+    let value = match options.first() {
+        Some((first, _)) if form.choice.is_empty() => first.to_string(),
+        _ => form.choice.clone(),
+    };
+    // A cluster without a lesson has nothing to submit, so it gets a plain share link.
+    let is_cluster = props.share.lesson.is_none()
+        && props.share.fragment.as_deref() == Some(&value)
+        && form.kind == Kind::Lesson;
+    let is_own_lesson = props.share.lesson.as_ref().is_some_and(|lesson| lesson.fragment == value);
+
+    // Every other choice is the name of built-in content, or an address that the teacher typed.
+    let export = (is_cluster || is_own_lesson).then(|| Export::Link(value.clone()));
+    let gate = use_gate(&bus.send, export.clone());
+    let target =
+        if export.is_some() { gate.cleared } else { Some(Cleared::without_run(value.clone())) };
+    let link = target.and_then(|target| {
+        if is_cluster {
+            return Some(url(&target));
+        }
+        let class_link = class_link(form, &target, tasks.as_deref().unwrap_or_default())?;
+        Some(url(&target.wrap(|_| class_link.to_string())))
+    });
+
+    let is_assigned = !is_cluster && (form.is_touched || props.share.lesson.is_some());
+    let onassign = props.onassign.clone();
+    use_effect_with(link.clone().filter(|_| is_assigned), move |link| {
+        link.iter().for_each(|link| onassign.emit(link.to_string()))
+    });
+
+    // A lesson that comes from the editor has no running cluster, and is known to be valid.
+    let is_running_lesson =
+        props.share.fragment.is_some() && (is_own_lesson || value.starts_with(FROM));
+    let unvalidated = props.share.lesson.as_ref().filter(|_| is_running_lesson);
+
+    let note = match form.kind {
+        Kind::Lesson if is_cluster => t!("web-teach-invite-cluster"),
+        Kind::Lesson => t!("web-teach-invite-lesson"),
+        Kind::Track => t!("web-assign-track-note"),
+        Kind::Exam | Kind::Task => t!("web-assign-exam-note"),
+        Kind::Address => t!("web-assign-address-note"),
+    };
+    html! {
+        <section class="invite" tabindex="-1">
+            <div>
+                { card_title(icon::LINK, t!("web-teach-invite"), t!("web-teach-invite-note")) }
+                { controls(&state, options, value, is_cluster) }
+                <p>{ note }</p>
+                if let Some(lesson) = unvalidated {
+                    <LinkValidation link={lesson.fragment.clone()} />
+                }
+                if let Err(why) = tasks {
+                    <p class="problem" role="alert">{ why }</p>
+                }
+                if let Some(link) = &link {
+                    <div class="linkrow">
+                        <input id="class-link" class="field" aria-label={t!("web-class-link")} readonly=true value={link.value()} />
+                        <CopyButton text={link.clone()} label={t!("web-copy")} />
+                    </div>
+                }
+                { gate.view }
+            </div>
+            { link.map(|link| qr_code(&link, t!("web-share-scan"))).unwrap_or_default() }
+        </section>
+    }
+}
+
+fn controls(
+    state: &UseStateHandle<Form>,
+    options: Options,
+    value: String,
+    is_cluster: bool,
+) -> Html {
+    let form = &**state;
+    let edit = |change: fn(&mut Form, String)| {
+        let state = state.clone();
+        Callback::from(move |value: String| {
+            let mut form = Form { is_touched: true, ..(*state).clone() };
+            change(&mut form, value);
+            state.set(form);
+        })
+    };
+    let kinds = [
+        (Kind::Lesson, t!("web-assign-lesson")),
+        (Kind::Track, t!("web-assign-track")),
+        (Kind::Exam, t!("web-assignment-exam")),
+        (Kind::Task, t!("web-assign-task")),
+        (Kind::Address, t!("web-assign-address")),
+    ];
+    let tab = |(kind, label): (Kind, &'static str)| {
+        let next = Form { kind, choice: String::new(), is_touched: true, ..form.clone() };
+        let state = state.setter();
+        let onclick = Callback::from(move |_: MouseEvent| state.set(next.clone()));
+        let is_open = kind == form.kind;
+        html! { <button type="button" class={classes!(is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>{ label }</button> }
+    };
+    let switch = |label: &'static str, is_locked: bool, toggle: fn(&mut Form, String)| {
+        html! {
+            <label class="check"><input type="checkbox" checked={!is_locked} onchange={edit(toggle).reform(|_: Event| String::new())} />{ label }</label>
+        }
+    };
+
+    let onchoose = edit(|form, value| form.choice = value);
+    let label = if form.kind == Kind::Lesson {
+        t!("web-teach-lesson")
+    } else {
+        kinds[form.kind as usize].1
+    };
+    let limit = |(index, count): (usize, &u32)| {
+        (index.to_string().into(), t!("web-course-minutes", count = *count).into())
+    };
+    let limits: Options = LIMITS_MINUTES.iter().enumerate().map(limit).collect();
+    html! {
+        <>
+            <p class="choice" role="group" aria-label={t!("web-assign-kind")}>{ for kinds.into_iter().map(tab) }</p>
+            <p class="row">
+                if form.kind == Kind::Address {
+                    <input type="text" class="field" inputmode="url" aria-label={label} placeholder="https://github.com/…/course.yaml"
+                        {value} oninput={onchoose.reform(input_value)} />
+                } else {
+                    <Select {label} {options} {value} {onchoose} />
+                }
+                if matches!(form.kind, Kind::Exam | Kind::Task) {
+                    <Select label={t!("web-exam-limit")} options={limits} value={form.limit.to_string()}
+                        onchoose={edit(|form, index| form.limit = index.parse().unwrap_or(0))} />
+                    { switch(t!("web-assign-results"), form.locks.solution, |form, _| form.locks.solution ^= true) }
+                } else if !is_cluster {
+                    { switch(t!("web-teach-hints"), form.locks.hints, |form, _| form.locks.hints ^= true) }
+                    { switch(t!("web-teach-solutions"), form.locks.solution, |form, _| form.locks.solution ^= true) }
+                }
+            </p>
+        </>
+    }
+}
+
+fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -> Options {
+    let mut options = Options::new();
+    let mut add =
+        |value: &str, label: &str| options.push((value.to_owned().into(), label.to_owned().into()));
+    match kind {
+        Kind::Lesson => {
+            match (&props.share.lesson, &props.share.fragment) {
+                (Some(lesson), running) => {
+                    // An address lets the teacher correct the lesson without sending a new link.
+                    if running.is_some() && location::hash().starts_with(FROM) {
+                        add(&location::hash(), t!("web-assign-by-address"));
+                    }
+                    add(&lesson.fragment, t!("web-teach-lesson-start"));
+                }
+                (None, Some(fragment)) if props.share.from_start => {
+                    add(fragment, t!("web-teach-cluster-start"))
+                }
+                (None, Some(fragment)) => add(fragment, t!("web-teach-cluster-now")),
+                (None, None) => {}
+            }
+            props
+                .lessons
+                .iter()
+                .for_each(|card| add(&format!("lesson/{}", card.name), &card.title));
+        }
+        Kind::Track => {
+            for cards in
+                props.lessons.chunk_by(|a, b| a.track == b.track).filter(|cards| !cards[0].incident)
+            {
+                let track = &cards[0].track;
+                add(&format!("track/{track}"), &t!("web-course-track", track));
+            }
+            add("course", t!("web-assign-course"));
+        }
+        Kind::Exam => EXAM_PRESETS.iter().for_each(|(name, _)| add(name, name)),
+        Kind::Task => tasks.iter().for_each(|(name, title)| add(name, title)),
+        Kind::Address => {}
+    }
+    options
+}
+
+/// Returns the link for the chosen `value`, or `None` while something is missing.
+fn class_link(form: &Form, value: &str, tasks: &[(String, String)]) -> Option<ClassLink> {
+    let names: Vec<&str> = tasks.iter().map(|(name, _)| name.as_str()).collect();
+    let exam = format!("exam/{}/", LIMITS_MINUTES[form.limit]);
+    let (prefix, target) = match form.kind {
+        Kind::Lesson | Kind::Track => ("", value.to_owned()),
+        Kind::Exam => (&*exam, names.join(",")),
+        Kind::Task => (&*exam, value.to_owned()),
+        Kind::Address => (FROM, value.rsplit(FROM).next()?.trim().replace(' ', "%20")),
+    };
+    (!target.is_empty())
+        .then(|| ClassLink { locks: form.locks, lesson: format!("{prefix}{target}") })
+}
+
+/// Returns the names and titles of an exam's tasks, or of all tasks if the teacher chooses one. The
+/// list is empty until the worker has answered.
+#[hook]
+fn use_tasks(form: &Form) -> Result<Vec<(String, String)>, String> {
+    let worker = use_mut_ref(|| None);
+    let answer = use_state(|| None);
+    let preset = EXAM_PRESETS.iter().position(|(name, _)| *name == form.choice).unwrap_or(0);
+    let question = (form.kind, (form.kind == Kind::Exam).then_some((preset, form.limit)));
+
+    let setter = answer.setter();
+    use_effect_with(question, move |&question| {
+        let command = match question {
+            (_, Some((preset, limit))) => Command::DrawExam {
+                mix: EXAM_PRESETS[preset].1.to_vec(),
+                minutes: LIMITS_MINUTES[limit],
+                began: seconds(),
+            },
+            (Kind::Task, _) => Command::Class(ClassCommand::ListTasks),
+            _ => return,
+        };
+
+        setter.set(None);
+        let hear = move |message| {
+            let tasks = match message {
+                Message::ExamDrawn(text) => {
+                    let tasks = Exam::parse(&text).unwrap_or_default().tasks;
+                    Ok(tasks.iter().map(|task| (task.name().to_owned(), String::new())).collect())
+                }
+                Message::Class(ClassMessage::Outline(outline)) => Ok(outline.parts),
+                Message::Class(ClassMessage::Failed(why)) => Err(why),
+                _ => return false,
+            };
+            setter.set(Some((question, tasks)));
+            true
+        };
+        run_job(&worker, command, hear.into());
+    });
+
+    match &*answer {
+        Some((answered, tasks)) if *answered == question => tasks.clone(),
+        _ => Ok(Vec::new()),
+    }
+}

@@ -1,0 +1,131 @@
+//! The modal dialog that hosts Share, Find, Help and the other dialogs, and the shared copy
+//! button.
+
+use std::rc::Rc;
+
+use i18n::t;
+use protocol::{Found, Item, View};
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+use super::crash::CrashReport;
+use crate::page::{Action, Bus, CrashLog, Dialog, DialogAction, ShareState};
+use crate::places::more::find::{Find, Scope};
+use crate::places::more::help::{Help, fidelity};
+use crate::places::more::settings::Settings;
+use crate::places::my_cluster::all_clusters::MyClusters;
+use crate::places::my_cluster::new_cluster::NewCluster;
+use crate::places::my_cluster::open::OpenForm;
+use crate::places::my_cluster::open_address::OpenAddress;
+use crate::places::share::{AnswerForm, ShareForm};
+use crate::platform::focus::focus;
+
+/// Properties of [`Dialogs`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct DialogsProps {
+    /// The open dialog.
+    pub dialog: Option<Dialog>,
+    /// The address for the Open from address dialog.
+    pub address: AttrValue,
+    /// The state of the requested share link.
+    pub share: ShareState,
+    /// The simulated Kubernetes version.
+    pub version: AttrValue,
+    /// The selected item.
+    pub about: Option<Rc<Item>>,
+    /// Whether a page, such as the lesson list, covers the cluster.
+    pub is_covered: bool,
+    /// Whether the tour can start.
+    pub offers_tour: bool,
+    /// The current diagram.
+    pub view: View,
+    /// Whether the current cluster has a lesson.
+    pub has_lesson: bool,
+    /// The latest search results.
+    pub found: Option<Rc<Found>>,
+    /// What Find searches besides the objects.
+    pub scope: Scope,
+    /// The latest crash report.
+    pub report: Option<Rc<CrashLog>>,
+}
+
+/// Renders the open dialog. The native `<dialog>` element traps focus, closes on Escape and
+/// restores focus afterward.
+#[component]
+pub fn Dialogs(props: &DialogsProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let window = use_node_ref();
+    {
+        let window = window.clone();
+        use_effect_with(props.dialog, move |dialog| {
+            let Some(window) = window.cast::<HtmlDialogElement>() else { return };
+            match dialog {
+                // When one dialog replaces another, the element stays open, and its focused button is gone.
+                Some(_) if window.open() => focus("dialog.window :is(a, button, input)"),
+                Some(_) => {
+                    let _ = window.show_modal();
+                }
+                None => window.close(),
+            }
+        });
+    }
+    let onclose = {
+        let act = bus.act.clone();
+        Callback::from(move |_: Event| act.emit(Action::Dialog(DialogAction::Close)))
+    };
+    let close = {
+        let act = bus.act.clone();
+        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(DialogAction::Close)))
+    };
+    let (title, body) = match props.dialog {
+        None => ("", Html::default()),
+        Some(Dialog::Share) => {
+            let (share, about) = (props.share.clone(), props.about.clone());
+            let form = html! { <ShareForm has_lesson={props.has_lesson} {share} {about} view={props.view} /> };
+            (t!("web-dialog-share"), form)
+        }
+        Some(Dialog::Answer) => {
+            let form = html! { <AnswerForm share={props.share.clone()} /> };
+            (t!("web-dialog-answer"), form)
+        }
+        Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),
+        Some(Dialog::Find) => (
+            t!("web-find"),
+            html! { <Find found={props.found.clone()} scope={props.scope.clone()} /> },
+        ),
+        Some(Dialog::Report) => (
+            t!("web-dialog-crashed"),
+            props
+                .report
+                .clone()
+                .map(|report| html! { <CrashReport {report} /> })
+                .unwrap_or_default(),
+        ),
+        Some(Dialog::Help) => {
+            let help = html! { <Help offers_tour={props.offers_tour} has_crashed={props.report.is_some()} /> };
+            (t!("web-help"), help)
+        }
+        Some(Dialog::Settings) => (t!("web-settings"), html! { <Settings /> }),
+        Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),
+        Some(Dialog::OpenAddress) if props.address.is_empty() => {
+            (t!("web-open"), html! { <OpenForm is_covered={props.is_covered} /> })
+        }
+        Some(Dialog::OpenAddress) => {
+            let address = props.address.clone();
+            (
+                t!("web-remote"),
+                html! { <OpenAddress key={address.to_string()} address={address.clone()} /> },
+            )
+        }
+        Some(Dialog::MyClusters) => (t!("web-clusters"), html! { <MyClusters /> }),
+    };
+    html! {
+        <dialog ref={window} class="window" aria-labelledby="dialog-title" {onclose}>
+            if props.dialog.is_some() {
+                <h2 id="dialog-title">{ title }</h2>
+                { body }
+                <p class="end"><button type="button" class="button" onclick={close}>{ t!("web-close") }</button></p>
+            }
+        </dialog>
+    }
+}

@@ -1,0 +1,181 @@
+//! Connects the page's [place](crate::page::PlaceState) to the browser's address, history and title.
+
+use i18n::t;
+use protocol::{Address, Mode, SceneAddress};
+use yew::prelude::*;
+
+use crate::activities::tutorial;
+use crate::operations::open_run;
+use crate::page::{
+    Action, Bus, DialogAction, Guest, Move, Notice, Page, Phase, PlaceAction, Position,
+    PresentAction, Request, ToastAction,
+};
+use crate::platform::deferred;
+use crate::platform::query::is_figure;
+use crate::platform::storage::storage;
+use crate::platform::window_events::use_window_event;
+use crate::runs::location::{
+    CHANGED_EVENT, address, entry_state, handled, mark_handled, push, replace,
+};
+use crate::runs::run_address;
+
+/// Follows the browser's address, carries out the page's requests, and sets the window's title.
+#[hook]
+pub fn use_navigation(page: &Page, bus: &Bus) {
+    // The page may already have changed its address while it started the worker.
+    let act = bus.act.clone();
+    use_effect_with((), move |()| act.emit(arrival()));
+    let act = bus.act.clone();
+    use_window_event(CHANGED_EVENT, move |_| act.emit(arrival()));
+
+    let handler_bus = bus.clone();
+    use_window_event("hashchange", move |_| {
+        let previous = mark_handled();
+        handler_bus.act.emit(arrival());
+        // A dialog belongs to the screen below it.
+        handler_bus.act.emit(Action::Dialog(DialogAction::Close));
+
+        if previous == address() && is_figure() {
+            // The embed element loads the same address again to reset its figure.
+            open_run::open_url(&handler_bus);
+        } else if run_address::names_unknown_run() && run_address::saved_run().is_none() {
+            refuse_unknown_run(&handler_bus);
+        } else if let Some(slide) = other_slide(&previous, &address()) {
+            let position = position_in(slide);
+            handler_bus.act.emit(Action::Present(PresentAction::Move(Move::To(position))));
+        } else {
+            leave(&previous, &handler_bus);
+        }
+    });
+
+    let handler_bus = bus.clone();
+    use_effect_with(page.place.requests.clone(), move |requests| {
+        requests.iter().for_each(|request| carry_out(request, &handler_bus));
+    });
+
+    use_visits(page, bus);
+    use_slide_position(page);
+    use_scene_origin(page, bus);
+    use_effect_with(page.title(), |title| {
+        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+            document.set_title(title);
+        }
+    });
+}
+
+/// Keeps the run that has a scene's file in its editor, so that Exit still finds it after a reload.
+#[hook]
+fn use_scene_origin(page: &Page, bus: &Bus) {
+    const KEY: &str = "orrery:scene-origin";
+
+    let is_own_scene = SceneAddress::parse_own(&page.place.address.run).is_some();
+    let act = bus.act.clone();
+    use_effect_with((), move |()| {
+        if is_own_scene && let Some(run) = storage(true).and_then(|tab| tab.get_item(KEY).ok()?) {
+            act.emit(Action::Place(PlaceAction::CameFrom(run)));
+        }
+    });
+    use_effect_with(is_own_scene.then(|| page.place.before_lecture.clone()), |origin| {
+        if let (Some(run), Some(tab)) = (origin, storage(true)) {
+            // If storage is full, Exit opens the default run.
+            let _ = tab.set_item(KEY, run);
+        }
+    });
+}
+
+fn arrival() -> Action {
+    Action::Place(PlaceAction::Arrived(handled()))
+}
+
+/// Returns the slide of the next address, if both addresses name slides of the same deck.
+fn other_slide(previous: &Address, next: &Address) -> Option<usize> {
+    let (Some(Mode::Slide(from)), Some(Mode::Slide(to))) = (previous.mode, next.mode) else {
+        return None;
+    };
+    (previous.run == next.run && from != to).then_some(to)
+}
+
+/// Ends what belonged to the previous address, and opens the current one's run.
+fn leave(previous: &Address, bus: &Bus) {
+    bus.visit.emit(None);
+    if previous.run != address().run {
+        open_run::open_url(bus);
+    }
+}
+
+/// Says that this browser lacks the address's run, and returns to the one that is open.
+fn refuse_unknown_run(bus: &Bus) {
+    bus.visit.emit(None);
+    bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("web-notice-unknown-run")))));
+    bus.act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
+}
+
+fn carry_out(request: &Request, bus: &Bus) {
+    match request {
+        Request::Push(next) => {
+            let previous = address();
+            push(next);
+            leave(&previous, bus);
+        }
+        Request::Replace(next) => replace(next),
+        Request::Send(command) => bus.send.emit((**command).clone()),
+    }
+}
+
+/// Opens the slide or the visit that the address names, once the user's own run has loaded.
+#[hook]
+fn use_visits(page: &Page, bus: &Bus) {
+    let is_ready = page.simulator.phase == Phase::Running
+        && !page.place.is_opening()
+        && page.visit.is_none()
+        && deferred::has(deferred::REST);
+    let mode = if is_ready { page.place.address.mode } else { None };
+    let notes = page.activity.tutorial().filter(|notes| notes.is_loaded).cloned();
+
+    let bus = bus.clone();
+    let has_commands = notes.as_ref().map(|notes| notes.command_scene.is_some());
+    use_effect_with((mode, has_commands), move |_| match (mode, notes) {
+        (Some(Mode::Slide(slide)), Some(notes)) => {
+            let position = position_in(slide);
+            deferred::REST.run(|| tutorial::present(&notes, position, &bus));
+        }
+        (Some(Mode::Visit), _) => match recorded_visit() {
+            Some(visit) => bus.visit.emit(Some(visit)),
+            // The address was copied from another tab.
+            None => replace(&address().with_mode(None)),
+        },
+        _ => {}
+    });
+}
+
+fn recorded_visit() -> Option<(Guest, String)> {
+    Guest::decode(&entry_state()?)
+}
+
+/// Keeps the step of a deck's slide in its history entry, because the address has only the slide.
+#[hook]
+fn use_slide_position(page: &Page) {
+    let lecture = &page.present.lecture;
+    let position = lecture.is_from_notes.then(|| lecture.resumes_at.unwrap_or(lecture.position));
+
+    use_effect_with((position, page.place.address.mode), |(position, _)| {
+        if let Some(Position { slide, step, stage }) = *position
+            && address().mode == Some(Mode::Slide(slide))
+            && let Some(history) = web_sys::window().and_then(|window| window.history().ok())
+        {
+            // If the browser refuses, a reload opens an earlier step.
+            let _ = history.replace_state(&format!("{step}/{stage}").into(), "");
+        }
+    });
+}
+
+/// Returns the position at which a slide opens: where it was left, or else at its start.
+fn position_in(slide: usize) -> Position {
+    recorded_position(slide).unwrap_or(Position::start_of(slide))
+}
+
+fn recorded_position(slide: usize) -> Option<Position> {
+    let state = entry_state()?;
+    let (step, stage) = state.split_once('/')?;
+    Some(Position { slide, step: step.parse().ok()?, stage: stage.parse().ok()? })
+}

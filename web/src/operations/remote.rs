@@ -1,0 +1,116 @@
+//! Opens a file or folder from an address, and sends the worker's requests for downloads.
+//!
+//! `web/storage/remote.js` does the downloads. The page's URL changes to `#from/ADDRESS` only once
+//! the file has opened, so a refusal or a failure leaves the running cluster as it is.
+
+use i18n::t;
+use js_sys::{Function, Reflect};
+use protocol::{Command, FetchRequest, FetchResult, RemoteFile};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use yew::prelude::*;
+
+use crate::page::Bus;
+use crate::platform::query;
+use crate::runs::saved_runs::JsRecord;
+
+/// Sends the worker the course of this tab or site, if there is one.
+pub fn load_course(bus: &Bus) {
+    let bus = bus.clone();
+    call("course", &[], move |found| {
+        if found.text("state") == "done" {
+            open(&bus, "", &found);
+        }
+    });
+}
+
+/// Keeps the last download as this tab's course, now that the worker has recognized it as one.
+pub fn keep_course() {
+    call("keepCourse", &[], drop);
+}
+
+/// Sends a request of the worker, after asking the user about a new host. `notify` gets a message
+/// every few seconds while the request waits for a retry.
+pub fn fetch(request: &FetchRequest, notify: Callback<String>, reply: Callback<FetchResult>) {
+    let url = request.url.clone();
+    if query::is_figure() {
+        return reply.emit(FetchResult { url, error: Some("off".into()), bytes: Vec::new() });
+    }
+
+    // Only the script knows which host it will contact.
+    let host = "{host}";
+    let question = [
+        t!("web-remote-consent-title", host),
+        t!("web-remote-consent", host),
+        t!("web-remote-allow", host),
+        t!("web-clusters-cancel").into(),
+    ];
+    let question: js_sys::Array = question.into_iter().map(JsValue::from).collect();
+
+    let arguments = [
+        url.as_str().into(),
+        request.bytes_max.into(),
+        request.is_immutable.into(),
+        question.into(),
+    ];
+    let on_wait = move |wait| notify.emit(wait_text(&wait));
+    call_with_retries("fetchFile", &arguments, on_wait, move |found| {
+        let error = match (found.text("state").as_str(), minutes_to_wait(&found)) {
+            ("done", _) => None,
+            ("status", _) => Some((found.number("status") as u32).to_string()),
+            (state, Some(minutes)) => Some(format!("{state}-{minutes}")),
+            (state, None) => Some(state.to_owned()),
+        };
+        reply.emit(FetchResult { url, error, bytes: bytes_of(&found) });
+    });
+}
+
+/// Returns the wait that a host has stated with its refusal.
+pub fn minutes_to_wait(result: &JsRecord) -> Option<u16> {
+    let minutes = (result.number("seconds") / 60.0).ceil() as u16;
+    (minutes > 0).then_some(minutes)
+}
+
+pub fn wait_text(wait: &JsRecord) -> String {
+    let (state, host) = (wait.text("state"), wait.text("host"));
+    t!("web-remote-waiting", state, host, seconds = wait.number("seconds") as u32)
+}
+
+fn bytes_of(found: &JsRecord) -> Vec<u8> {
+    let bytes = Reflect::get(&found.0, &"bytes".into()).unwrap_or_default();
+    js_sys::Uint8Array::new(&bytes).to_vec()
+}
+
+pub fn open(bus: &Bus, address: &str, found: &JsRecord) {
+    bus.send.emit(Command::Open(RemoteFile {
+        address: address.into(),
+        url: found.text("url"),
+        bytes: bytes_of(found),
+    }));
+}
+
+/// Calls a function of `remote.js` whose last parameter is an `OnWait`.
+pub fn call_with_retries(
+    name: &str,
+    args: &[JsValue],
+    on_wait: impl Fn(JsRecord) + 'static,
+    done: impl FnOnce(JsRecord) + 'static,
+) {
+    let on_wait = Closure::<dyn Fn(JsValue)>::new(move |wait| on_wait(JsRecord(wait)));
+    let args = [args, &[on_wait.as_ref().clone()]].concat();
+    call(name, &args, move |result| {
+        drop(on_wait);
+        done(result);
+    });
+}
+
+/// Calls a function of `remote.js` through `orreryRemote`, which `web/loader/start.js` defines.
+pub fn call(name: &str, args: &[JsValue], done: impl FnOnce(JsRecord) + 'static) {
+    let done: Box<dyn FnOnce(JsValue)> = Box::new(move |result| done(JsRecord(result)));
+    let remote = Reflect::get(&js_sys::global(), &"orreryRemote".into()).unwrap_or_default();
+    if let Some(remote) = remote.dyn_ref::<Function>() {
+        let args: js_sys::Array = args.iter().collect();
+        // The function reports its failures to `done`.
+        let _ = remote.call3(&JsValue::NULL, &name.into(), &args, &Closure::once_into_js(done));
+    }
+}

@@ -1,0 +1,423 @@
+//! The canvas: the live diagram of the cluster, with its summary, keyboard navigation and suggested
+//! commands.
+
+mod animation;
+mod buttons;
+mod draw;
+mod emphasis;
+mod empty;
+mod export;
+mod handles;
+mod highlight;
+mod links;
+mod map;
+mod map_guide;
+mod more_below;
+mod on_demand;
+mod options;
+mod playback;
+mod scale;
+mod spotlight;
+mod summary;
+mod table;
+mod zoom;
+
+use std::rc::Rc;
+
+use diagram::diagrams::{TOP, application};
+use diagram::{BATCH_FROM, Board, Emphasis, LinkTarget, Scene, Size, whole};
+use i18n::t;
+use protocol::{FollowCommand, GridOptions, Key, Stop, View};
+use yew::prelude::*;
+
+use crate::operations::speed;
+use crate::page::{
+    Action, Bus, Column, Dialog, DialogAction, LayoutAction, ManifestPlace, PresentAction, Screen,
+    ShownManifest, StageAction, Tab, diagram_for_digit,
+};
+use crate::platform::deferred;
+use crate::platform::dom::{press, px, use_size};
+use crate::platform::focus::{self, focus};
+use crate::platform::keys::{Move, Shortcut, shortcut_for};
+use crate::widgets::follow;
+use crate::widgets::manifest::{self, DrawnDiagram};
+use animation::Animations;
+pub use draw::Drawing;
+use draw::SvgDefs;
+use emphasis::use_emphasis;
+use handles::Handles;
+use highlight::HopHighlight;
+use map::use_map;
+use on_demand::use_on_demand;
+use options::Options;
+use playback::use_playback;
+use scale::{LastScale, Scaled};
+use spotlight::Spotlight;
+use summary::Summary;
+use table::Table;
+use zoom::{Zoom, use_zoom};
+
+/// The maximum automatic scale of the Application map.
+const ZOOM_MAX: f64 = 1.75;
+
+/// Properties of [`Canvas`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CanvasProps {
+    /// The diagram to show.
+    pub view: View,
+    /// The diagram's items.
+    pub board: Rc<Board>,
+    /// The selected object.
+    pub selected: Option<Key>,
+    /// Whether the clock is running.
+    pub playing: bool,
+    /// The clock's speed, from which the speed keys go on.
+    pub speed: protocol::Speed,
+    /// The current hop, while following a change or request.
+    pub stop: Option<Stop>,
+    /// Whether the page is in Present mode, which enlarges the diagram.
+    pub presenting: bool,
+    /// Whether the spotlight is on.
+    pub spotlight: bool,
+    /// Whether to say that the summary is hidden.
+    #[prop_or_default]
+    pub hide_diagnosis: bool,
+    /// The column that has the window.
+    #[prop_or_default]
+    pub expanded: Option<Column>,
+    /// What to say while the worker hasn't sent the diagram's items.
+    #[prop_or_default]
+    pub waiting: Option<&'static str>,
+    /// Whether to shrink the diagram until all of it fits.
+    #[prop_or_default]
+    pub whole: bool,
+    /// Whether a scene's player is open. In Present mode, and in place of a still, its diagram scrolls
+    /// instead of shrinking below 100%.
+    #[prop_or_default]
+    pub is_scene: bool,
+    /// The size of the still that the diagram replaces. It's laid out for that size, and then scaled.
+    #[prop_or_default]
+    pub pane: Option<Size>,
+    /// What the scene's stage changes about the diagram.
+    #[prop_or_default]
+    pub emphasis: Option<Rc<Emphasis>>,
+    /// The position among two diagrams that stand side by side. Neither has a summary.
+    #[prop_or_default]
+    pub half: Option<usize>,
+    /// Whether such a diagram may leave out details. See [`Board::is_brief`].
+    #[prop_or_default]
+    pub is_brief: bool,
+    /// The grouping and coloring of the grid view.
+    #[prop_or_default]
+    pub grid_options: GridOptions,
+    /// The manifest, if the diagram has one.
+    #[prop_or_default]
+    pub manifest: Option<ShownManifest>,
+    /// The terminal's default namespace, which the commands of handles needn't name.
+    pub namespace: AttrValue,
+}
+
+/// Renders the diagram, or its table view, below its summary.
+#[component]
+pub fn Canvas(props: &CanvasProps) -> Html {
+    let bus = use_context::<Bus>().expect("the app provides the bus");
+    let frame = use_node_ref();
+    let as_table = use_state(|| false);
+    let size = use_size(frame.clone(), *as_table);
+    let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
+    let has_manifest_pane = manifest.is_some_and(|it| it.place == ManifestPlace::BesideDiagram);
+    let pane = props.pane.filter(|_| !has_manifest_pane);
+    let layout_size = pane.unwrap_or(*size);
+    let map = use_map(frame.clone());
+    let is_map = props.view == View::Application;
+    let system_choice = use_state(|| None);
+    let shows_system = props.view == View::Cluster
+        && system_choice.unwrap_or_else(|| emphasis::names_system_object(props));
+    let toggle_system =
+        use_callback(shows_system, move |(), shows| system_choice.set(Some(!shows)));
+    let half = props.half.map(|_| props.is_brief);
+    let board =
+        use_memo((props.board.clone(), half, shows_system), |(board, half, shows_system)| {
+            let mut board = board.clone();
+            if *shows_system {
+                Rc::make_mut(&mut board).shows_system = true;
+            }
+            if let Some(is_brief) = *half {
+                let board = Rc::make_mut(&mut board);
+                board.is_half = true;
+                board.is_brief = is_brief;
+            }
+            board
+        });
+    let last_scale = use_mut_ref(LastScale::default);
+    let drawn = use_memo(
+        (
+            is_map.then(|| (map.request(), props.selected.clone())),
+            props.view,
+            (*board).clone(),
+            layout_size,
+            props.presenting,
+            props.whole && !(props.is_scene && pane.is_some() && props.emphasis.is_some()),
+            pane.is_some() || props.is_scene && props.presenting && !props.whole,
+            (bus.language.clone(), bus.loaded_modules),
+        ),
+        |(_, view, board, size, presenting, is_whole, is_stage, _)| {
+            if is_map {
+                let (scene, scale) = deferred::APPLICATION
+                    .run(|| map.draw(props, *size))
+                    .unwrap_or((Rc::default(), 1.0));
+                return Scaled { scene, scale, slides: map.slides() };
+            }
+
+            let is_stage = *is_stage;
+            let scaled = last_scale.borrow_mut().draw(*view, board, *size, *presenting, is_stage);
+            // An audience can't scroll. But a crowded diagram would become too small to read.
+            let is_shown_whole = *is_whole || *presenting && !is_stage && board.len() < BATCH_FROM;
+            let must_shrink = is_shown_whole && !scaled.scene.fits(*size, scaled.scale);
+            let shrink = || whole(*view, board, *size);
+            match must_shrink.then(|| deferred::SCENE.run(shrink)).flatten() {
+                Some((scene, scale)) => Scaled { scene: Rc::new(scene), scale, slides: false },
+                None => scaled,
+            }
+        },
+    );
+    let larger = use_zoom(frame.clone(), props.view);
+    let pane_scale = pane.map_or(1.0, |pane| (size.w / pane.w).min(size.h / pane.h));
+    let zoom = drawn.scale * pane_scale * larger.times;
+    let emphasis = props.emphasis.clone().filter(|_| !emphasis::is_preview(&props.board));
+    let scene = use_emphasis(
+        drawn.scene.clone(),
+        emphasis.clone(),
+        layout_size.h / drawn.scale,
+        zoom,
+        pane_scale,
+        frame.clone(),
+    );
+    let playback = use_playback(scene.decision, emphasis.as_ref().and_then(|it| it.stage.decision));
+    let on_demand = use_on_demand(frame.clone(), scene.clone(), props.selected.clone());
+    let high = (scene.h - TOP).max(0.0);
+    let overflows = !scene.fits(*size, zoom);
+    // A scene scrolls to what it talks about by itself.
+    let excess_h = if props.is_scene || *as_table { 0.0 } else { high * zoom - size.h };
+    let (has_more, onscroll) = more_below::use_more_below(frame.clone(), excess_h);
+    map::use_retry(&map, is_map);
+    let fit = {
+        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale * pane_scale);
+        let content = Size { w: scene.w * scale, h: high * scale };
+        Callback::from(move |_: MouseEvent| {
+            map.rearrange();
+            larger.fit(content);
+        })
+    };
+    // In an embedded figure, the wheel scrolls the host page.
+    let onwheel = (!props.whole).then(|| larger.wheel());
+    let select = {
+        let bus = bus.clone();
+        Callback::from(move |key: Key| {
+            bus.act.emit(Action::Stage(match is_map && map::is_tray(&key) {
+                true => StageAction::Focus(View::Application, key),
+                false => StageAction::Click(key),
+            }))
+        })
+    };
+    let onkeydown = {
+        let (bus, scene, props) = (bus.clone(), scene.clone(), props.clone());
+        let larger = larger.clone();
+        Callback::from(move |event: KeyboardEvent| on_key(&event, &bus, &scene, &props, &larger))
+    };
+    // A component's items are the stages of a decision, so counting them wouldn't describe it.
+    let alternative = use_memo(
+        (scene.clone(), (*board).clone(), props.view, bus.language.clone()),
+        |(scene, board, view, _)| {
+            if view.is_inside() {
+                return Default::default();
+            }
+            // What a scene's stage hides stays hidden, so this reads the layout before its emphasis.
+            let left_out = drawn.scene.left_out(board);
+            (table::summary_of_all(scene, &left_out), left_out.items)
+        },
+    );
+    let (counts, left_out) = &*alternative;
+    let row = props.view.row();
+    let title = row.title.text();
+    let diagnosis = props.board.answer.text.as_str();
+    let sentence = if props.view.is_inside() { diagnosis } else { counts.as_str() };
+    let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
+    let has_stage_card = props.emphasis.as_ref().is_some_and(|it| it.stage.card.is_some());
+    let example = props.board.answer.example.as_deref().filter(|_| props.waiting.is_none());
+    let (w, h) = (px(scene.w * zoom), px(high * zoom));
+    let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
+    // The second of two diagrams uses the symbols of the first.
+    let is_second = props.half == Some(1);
+    let (label, summary_id) = match is_second {
+        true => (t!("futures-second-diagram"), "second-summary"),
+        false => (t!("web-diagram"), "stage-summary"),
+    };
+    let ratio = pane.map(|pane| format!("--pane-ratio: {}", pane.w / pane.h));
+    html! {
+        <section class={classes!("stage", has_manifest_pane.then_some("has-manifest"), pane.map(|_| "has-pane"))} style={ratio} aria-label={label}>
+            if !is_second {
+                <SvgDefs />
+            }
+            <p id={summary_id} class="unseen">{ table::after_sentence(diagnosis, counts) }</p>
+            if let Some(emphasis) = &emphasis {
+                { deferred::html_in(deferred::SCENE, || emphasis::card_for_screen_readers(emphasis)) }
+            }
+            if props.half.is_none() {
+                <Summary view={props.view} answer={props.board.answer.clone()} hide_diagnosis={props.hide_diagnosis}>
+                    if !props.whole {
+                        if let Some(example) = example.filter(|_| !is_empty) {
+                            { empty::offer(props.view, example, &bus) }
+                        }
+                        <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
+                            grid_options={props.grid_options} expanded={props.expanded} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
+                    }
+                </Summary>
+            }
+            if let Some(state) = manifest {
+                { deferred::html(|| {
+                    let diagram = DrawnDiagram { scene: scene.clone(), zoom, canvas: (!*as_table).then(|| frame.clone()) };
+                    manifest::link(state, diagram, props.selected.clone())
+                }) }
+            }
+            if *as_table {
+                { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} left_out={left_out.clone()} {title} sentence={sentence.to_owned()} selected={props.selected.clone()} {select} /> }) }
+            } else {
+                <div class={classes!("canvas", overflows.then_some("larger"), has_more.then_some("has-more"))} ref={&frame} tabindex="0"
+                    role="application" {onkeydown} {onwheel} {onscroll} onpointermove={larger.pan().filter(|_| overflows)}
+                    onpointerover={on_demand.onpointerover} onpointerleave={on_demand.onpointerleave}
+                    onfocusin={on_demand.onfocusin} onfocusout={on_demand.onfocusout}
+                    aria-label={t!("web-canvas-label", title, question = row.asks.text())}
+                    aria-describedby={summary_id}>
+                    if let Some(text) = props.waiting {
+                        <p class="waiting" role="status">{ text }</p>
+                    } else if is_empty && !has_stage_card {
+                        { empty::card(props.view, example, &bus) }
+                    }
+                    // Large diagrams skip fade-ins, which would blur together and need a compositor
+                    // layer each.
+                    <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("batched"),
+                        drawn.slides.then_some("slides"), playback.class())} style={playback.style()}
+                        aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
+                        <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
+                            run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::Stage(StageAction::OpenDiagram)))} />
+                    </svg>
+                    // The highlight has its own layer, so that the diagram isn't repainted.
+                    if props.stop.is_some() {
+                        <svg class="drawing moves" aria-hidden="true" width={w} height={h} viewBox={view_box}>
+                            { deferred::html_in(deferred::SCENE, || html! { <HopHighlight scene={scene.clone()} stop={props.stop.clone()} /> }) }
+                        </svg>
+                    }
+                    <Animations scene={scene.clone()} {zoom} beat={props.board.beat} pulses={props.board.pulses.clone()} />
+                    { deferred::html_in(deferred::SCENE, || html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} {toggle_system} /> }) }
+                    if props.spotlight {
+                        { deferred::html_in(deferred::SCENE, || html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
+                    }
+                </div>
+            }
+            if is_map && !*as_table {
+                { deferred::html_in(deferred::APPLICATION, || map.guide(*size, zoom)) }
+            }
+            { buttons::drawn_buttons(&scene, &props.board.answer.help, !props.whole, &bus) }
+        </section>
+    }
+}
+
+fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, zoom: &Zoom) {
+    let Some(key) = shortcut_for(event) else { return };
+    if let Some(target) = link_for(key, props) {
+        event.prevent_default();
+        return deferred::SCENE.run(|| links::follow(&target, bus)).unwrap_or_default();
+    }
+
+    // Leave Escape to the global handler, which returns to the bookmark or exits Present mode.
+    if matches!(key, Shortcut::Close) && (props.presenting || props.selected.is_none()) {
+        return;
+    }
+    event.prevent_default();
+    let selected = props.selected.as_deref();
+    let to = match key {
+        Shortcut::Go(to) => {
+            let (dx, dy) = match to {
+                Move::Left => (-1.0, 0.0),
+                Move::Right => (1.0, 0.0),
+                Move::Up => (0.0, -1.0),
+                Move::Down => (0.0, 1.0),
+            };
+            if let Some(cell) =
+                scene.cells.as_ref().and_then(|cells| cells.neighbour(selected, dx, dy))
+            {
+                return bus.act.emit(Action::Select(Some(cell.key.into())));
+            }
+            match props.view {
+                View::Application => application::neighbor(scene, selected, dx, dy),
+                _ => scene.neighbour(selected, dx, dy),
+            }
+        }
+        Shortcut::Owner => selected
+            .and_then(|key| props.board.item(key))
+            .and_then(|item| item.parent.as_deref())
+            .and_then(|key| scene.figure(key)),
+        Shortcut::Child => scene.figures().find(|figure| {
+            let parent = figure.item.as_ref().and_then(|item| item.parent.as_deref());
+            selected.is_some() && parent == selected
+        }),
+        Shortcut::Close => return bus.act.emit(Action::Select(None)),
+        Shortcut::Inspect => {
+            if let Some(key) = selected.filter(|key| View::opening(key).is_some()) {
+                return bus.act.emit(Action::Stage(StageAction::Click(key.into())));
+            }
+            if selected.is_some() {
+                bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Details)));
+            }
+            return focus(focus::DETAILS);
+        }
+        Shortcut::Break => return focus("#faults > summary"),
+        Shortcut::OpenDiagram
+            if props.view == View::Application && selected.is_some_and(map::is_tray) =>
+        {
+            return bus.act.emit(Action::Stage(StageAction::Focus(
+                props.view,
+                selected.unwrap_or_default().into(),
+            )));
+        }
+        Shortcut::OpenDiagram => return bus.act.emit(Action::Stage(StageAction::OpenDiagram)),
+        Shortcut::Zoom(by) => return zoom.step(by),
+        Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
+        Shortcut::Trace => {
+            bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Browser)));
+            return focus(".browser-address input");
+        }
+        Shortcut::Follow if props.stop.is_some() => return press("#next-hop"),
+        Shortcut::Follow => return follow::ask(bus, FollowCommand::Change(None)),
+        Shortcut::Present => return bus.act.emit(Action::Screen(Screen::Present)),
+        Shortcut::Name => return bus.act.emit(Action::Present(PresentAction::Bookmark)),
+        Shortcut::Help => return bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Help))),
+        Shortcut::Diagram(digit) => {
+            if let Some(view) = diagram_for_digit(digit, props.view) {
+                bus.act.emit(Action::Stage(StageAction::Show(view)));
+            }
+            return;
+        }
+        Shortcut::Time(playback) => {
+            return bus.send.emit(playback.command(props.playing));
+        }
+        Shortcut::Speed(by) => return speed::nudge_speed(props.speed, by, &bus.send),
+    };
+    if let Some(key) = to.and_then(|figure| figure.key()) {
+        bus.act.emit(Action::Select(Some(key.to_owned())));
+    }
+}
+
+/// Returns the link that a key follows in a component's diagram, while nothing in it is selected.
+fn link_for(key: Shortcut, props: &CanvasProps) -> Option<LinkTarget> {
+    if !props.view.is_inside() || props.selected.is_some() || props.stop.is_some() {
+        return None;
+    }
+    match key {
+        Shortcut::Go(Move::Left) => Some(LinkTarget::Previous),
+        Shortcut::Go(Move::Right) => Some(LinkTarget::Next),
+        Shortcut::Close => Some(LinkTarget::Diagram(View::Cluster, None)),
+        _ => None,
+    }
+}

@@ -1,0 +1,312 @@
+//! Animates API writes and requests as labels and dots that move along the diagram's edges.
+//!
+//! They bypass the virtual DOM, and each gets its whole path as one Web Animation, so no code runs
+//! per frame. With `prefers-reduced-motion`, they appear at the end of the path instead of moving.
+
+use std::rc::Rc;
+
+use diagram::diagrams::TOP;
+use diagram::{BATCH_FROM, Scene, along};
+use gloo_timers::callback::Timeout;
+use js_sys::{Array, Function, Object, Reflect};
+use protocol::{Key, Pulse, Tone};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::highlight::{MARKER_HEIGHT, half_width, middle};
+use crate::platform::dom::now_ms;
+
+/// The maximum number of simultaneous animations. More would blur together, and each needs a
+/// compositor layer.
+const DOTS_MAX: usize = 24;
+const LEG_MS: f64 = 420.0;
+/// The duration of a label's animation, long enough for the label to be read.
+const MARKER_MS: f64 = 1300.0;
+const STILL_MS: f64 = 1200.0;
+/// The distance between checks of whether a path is behind another shape.
+const STRIDE: f64 = 8.0;
+
+/// Properties of [`Animations`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct AnimationsProps {
+    /// The scene that provides the paths.
+    pub scene: Rc<Scene>,
+    /// The diagram's display scale.
+    pub zoom: f64,
+    /// Changes whenever `pulses` does.
+    pub beat: u32,
+    /// The animations to start.
+    pub pulses: Rc<Vec<Pulse>>,
+}
+
+/// Renders the animation layer.
+#[component]
+pub fn Animations(props: &AnimationsProps) -> Html {
+    let layer = use_node_ref();
+    let running = use_mut_ref(Vec::new);
+    {
+        // After a resize, the paths of the running animations no longer match the diagram.
+        let layer = layer.clone();
+        use_effect_with(
+            (props.scene.w as u32, props.scene.h as u32, (props.zoom * 100.0) as u32),
+            move |_| {
+                move || layer.cast::<Element>().iter().for_each(|layer| layer.set_inner_html(""))
+            },
+        );
+    }
+    {
+        let (running, scene) = (running.clone(), props.scene.clone());
+        use_effect_with(Rc::as_ptr(&scene), move |_| {
+            remove_stranded(&mut running.borrow_mut(), &scene);
+        });
+    }
+    {
+        let (layer, props) = (layer.clone(), props.clone());
+        use_effect_with(props.beat, move |_| {
+            if let Some(layer) = layer.cast::<Element>() {
+                start(&mut running.borrow_mut(), &layer, &props);
+            }
+        });
+    }
+    // Children are sized in `em`, because a layer scaled by a transform would be repainted on every
+    // frame.
+    let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
+    let style = format!("width: {w:.0}px; height: {h:.0}px; font-size: {:.1}px", 10.0 * props.zoom);
+    html! { <div class="travel" aria-hidden="true" {style} ref={layer}></div> }
+}
+
+/// A running animation and its end time, in page milliseconds.
+struct Animation {
+    until: f64,
+    /// The label's position, or `None` for a dot.
+    marker: Option<WriteMarker>,
+    element: Element,
+    /// The items that it passes, and the point at which their route ended when it started.
+    items: Vec<Key>,
+    destination: Option<(f64, f64)>,
+}
+
+/// Removes the animations whose destination has moved or left. A request would otherwise seem to reach
+/// whatever is there now.
+fn remove_stranded(running: &mut Vec<Animation>, scene: &Scene) {
+    // A crowded diagram changes with every frame, and its dots are too small to mislead.
+    if scene.parts.len() >= BATCH_FROM {
+        return;
+    }
+
+    let now = now_ms();
+    running.retain(|animation| {
+        let has_route = || scene.route(&animation.items).last() == animation.destination.as_ref();
+        let is_valid = animation.until > now && has_route();
+        if !is_valid {
+            animation.element.remove();
+        }
+        is_valid
+    });
+}
+
+fn start(running: &mut Vec<Animation>, layer: &Element, props: &AnimationsProps) {
+    let Some(window) = web_sys::window() else { return };
+    let now = now_ms();
+    let still = prefers_less_motion(&window);
+    running.retain(|mover| mover.until > now);
+    for pulse in props.pulses.iter() {
+        if running.len() >= DOTS_MAX {
+            break;
+        }
+        let path = props.scene.route(&pulse.path);
+        if path.len() < 2 {
+            continue;
+        }
+        let destination = path.last().copied();
+        // A label travels only the first leg of the path. If it would overlap another label, use a
+        // dot.
+        let leg = props.scene.route(&pulse.path[..2]);
+        let marker = (!pulse.word.is_empty() && leg.len() > 1).then(|| {
+            let half = half_width(&pulse.word);
+            let (x, y) = middle(&leg);
+            WriteMarker { half, x: props.scene.beside(x, half), y }
+        });
+        let mut others = running.iter().filter_map(|mover| mover.marker.as_ref());
+        let marker = marker.filter(|marker| !others.any(|other| other.covers(marker)));
+        let path: Vec<(f64, f64)> = match &marker {
+            Some(marker) => leg.iter().map(|(_, y)| (marker.x, *y)).collect(),
+            None => path,
+        };
+        let span = match &marker {
+            _ if still => STILL_MS,
+            Some(_) => MARKER_MS,
+            None => LEG_MS * (pulse.path.len() - 1) as f64,
+        };
+        let keyframes = keyframes(&path, |at| props.scene.is_covered(at));
+        let places: Vec<String> = keyframes.iter().map(|step| place(step.at, props.zoom)).collect();
+        let end = places.last().map_or("none", String::as_str);
+        let Ok(element) = mover(layer, pulse, marker.as_ref(), end) else { continue };
+        if !still {
+            // If animating fails, the element just appears at the end of its path.
+            let _ = travel(&element, &keyframes, &places, span);
+        }
+        let items = pulse.path.clone();
+        running.push(Animation {
+            until: now + span,
+            marker,
+            element: element.clone(),
+            items,
+            destination,
+        });
+        Timeout::new(span as u32, move || element.remove()).forget();
+    }
+}
+
+fn prefers_less_motion(window: &web_sys::Window) -> bool {
+    let query = window.match_media("(prefers-reduced-motion: reduce)");
+    query.ok().flatten().is_some_and(|query| query.matches())
+}
+
+/// A moving label's position at the middle of its path, and half its width.
+struct WriteMarker {
+    half: f64,
+    x: f64,
+    y: f64,
+}
+
+impl WriteMarker {
+    fn covers(&self, other: &WriteMarker) -> bool {
+        (self.x - other.x).abs() < self.half + other.half + 4.0
+            && (self.y - other.y).abs() < 2.0 * MARKER_HEIGHT
+    }
+}
+
+/// Creates the element for a label or dot, positioned at the end of its path.
+fn mover(
+    layer: &Element,
+    pulse: &Pulse,
+    marker: Option<&WriteMarker>,
+    end: &str,
+) -> Result<Element, JsValue> {
+    let document = layer.owner_document().ok_or("no document")?;
+    let element = document.create_element("span")?;
+    let class = match (marker, pulse.tone) {
+        (Some(_), _) => "ticket",
+        (None, Tone::Write) => "tone-write",
+        (None, Tone::Watch) => "tone-watch",
+        (None, Tone::Request) => "tone-request",
+        (None, Tone::Failed) => "tone-failed",
+    };
+    let many = if marker.is_none() && pulse.count > 1 { " many" } else { "" };
+    element.set_attribute("class", &format!("{class}{many}"))?;
+    let mut style = format!("transform: {end}");
+    if let Some(WriteMarker { half, .. }) = marker {
+        style.push_str(&format!("; left: {:.2}em; width: {:.2}em", -half / 12.0, half / 6.0));
+        element.set_text_content(Some(&pulse.word));
+    }
+    element.set_attribute("style", &style)?;
+    layer.append_child(&element)?;
+    Ok(element)
+}
+
+/// A keyframe on a path.
+#[derive(Debug, PartialEq)]
+struct Keyframe {
+    /// The fraction of the path completed.
+    share: f64,
+    at: (f64, f64),
+    /// Whether this point is behind another shape.
+    covered: bool,
+}
+
+/// Returns a path's keyframes. Between two keyframes, the path is straight and its visibility
+/// doesn't change.
+fn keyframes(path: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<Keyframe> {
+    let length = |pair: &[(f64, f64)]| (pair[0].0 - pair[1].0).hypot(pair[0].1 - pair[1].1);
+    let whole: f64 = path.windows(2).map(length).sum();
+    let step = |share: f64, at| Keyframe { share, at, covered: covered(at) };
+    let mut keyframes: Vec<Keyframe> = path.first().map(|at| step(0.0, *at)).into_iter().collect();
+    let mut done = 0.0;
+    for pair in path.windows(2).filter(|pair| length(pair) > 0.0) {
+        let leg = length(pair);
+        let strides = (leg / STRIDE).ceil();
+        let mut last = None;
+        for stride in 1..=strides as u32 {
+            let part = f64::from(stride) / strides;
+            let at = along(pair, part).unwrap_or(pair[1]);
+            let next = step(((done + leg * part) / whole).min(1.0), at);
+            // Add keyframes only where the visibility changes or the path turns.
+            if keyframes.last().is_some_and(|last| last.covered != next.covered) {
+                keyframes.extend(last.take());
+                keyframes.push(next);
+            } else {
+                last = Some(next);
+            }
+        }
+        keyframes.extend(last);
+        done += leg;
+    }
+    keyframes
+}
+
+/// Calls `Element.animate` by reflection, because web-sys has it only behind an unstable flag.
+fn travel(
+    element: &Element,
+    keyframes: &[Keyframe],
+    places: &[String],
+    span: f64,
+) -> Result<(), JsValue> {
+    let list = |value: fn(&Keyframe) -> f64| -> Array {
+        keyframes.iter().map(|step| JsValue::from(value(step))).collect()
+    };
+    let frames = Object::new();
+    Reflect::set(&frames, &"offset".into(), &list(|step| step.share))?;
+    Reflect::set(
+        &frames,
+        &"transform".into(),
+        &places.iter().map(JsValue::from).collect::<Array>(),
+    )?;
+    if keyframes.iter().any(|step| step.covered) {
+        let seen = list(|step| if step.covered { 0.0 } else { 1.0 });
+        Reflect::set(&frames, &"opacity".into(), &seen)?;
+    }
+    let animate: Function = Reflect::get(element, &"animate".into())?.dyn_into()?;
+    animate.call2(element, &frames, &span.into()).map(|_| ())
+}
+
+/// Converts a diagram position to a CSS transform in the animation layer.
+fn place((x, y): (f64, f64), zoom: f64) -> String {
+    format!("translate({:.1}px, {:.1}px)", x * zoom, (y - TOP) * zoom)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(path: &[(f64, f64)], covered: fn((f64, f64)) -> bool, want: &[(f64, f64, bool)]) {
+        let keyframes = keyframes(path, covered);
+        let seen: Vec<_> =
+            keyframes.iter().map(|step| (step.share, step.at.0, step.covered)).collect();
+        assert_eq!(seen, want);
+    }
+
+    #[test]
+    fn adds_a_keyframe_at_each_turn() {
+        let path = [(0.0, 0.0), (40.0, 0.0), (40.0, 120.0)];
+        check(&path, |_| false, &[(0.0, 0.0, false), (0.25, 40.0, false), (1.0, 40.0, false)]);
+    }
+    #[test]
+    fn adds_keyframes_where_visibility_changes() {
+        let behind = |(x, _): (f64, f64)| x > 20.0 && x < 60.0;
+        let want = [
+            (0.0, 0.0, false),
+            (0.2, 16.0, false),
+            (0.3, 24.0, true),
+            (0.7, 56.0, true),
+            (0.8, 64.0, false),
+            (1.0, 80.0, false),
+        ];
+        check(&[(0.0, 0.0), (80.0, 0.0)], behind, &want);
+    }
+    #[test]
+    fn zero_length_path_has_one_keyframe() {
+        check(&[(4.0, 4.0), (4.0, 4.0)], |_| false, &[(0.0, 4.0, false)]);
+    }
+}

@@ -1,0 +1,59 @@
+//! Applies the emphasis of a scene's stage to a laid-out diagram.
+
+use std::rc::Rc;
+
+use diagram::{Board, Emphasis, Scene};
+use protocol::Model;
+use protocol::model::inside::FRAME;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::CanvasProps;
+use crate::platform::deferred;
+
+/// Returns the scene to draw, and scrolls `frame` to the stage's parts. `visible_h` is in layout units.
+/// `pane_scale` is the factor of `zoom` that changes when a fixed layout is resized.
+#[hook]
+pub fn use_emphasis(
+    scene: Rc<Scene>,
+    emphasis: Option<Rc<Emphasis>>,
+    visible_h: f64,
+    zoom: f64,
+    pane_scale: f64,
+    frame: NodeRef,
+) -> Rc<Scene> {
+    let emphasized =
+        use_memo((scene.clone(), emphasis.clone(), visible_h), |(scene, emphasis, visible_h)| {
+            let emphasis = emphasis.as_ref()?;
+            let emphasized = deferred::SCENE.run(|| scene.emphasize(emphasis, *visible_h))?;
+            Some((Rc::new(emphasized.scene), emphasized.scroll_top))
+        });
+    let (emphasized, scroll_top) = (*emphasized).clone().unzip();
+
+    let stage = emphasis.map(|emphasis| emphasis.stage.clone());
+    use_effect_with((scroll_top, stage, pane_scale), move |(scroll_top, ..)| {
+        if let (Some(frame), Some(top)) = (frame.cast::<Element>(), *scroll_top) {
+            frame.scroll_to_with_x_and_y(f64::from(frame.scroll_left()), top * zoom);
+        }
+    });
+    emphasized.unwrap_or(scene)
+}
+
+/// Returns whether a scene's stage is about a system Pod or Service, so that it has to be drawn.
+pub fn names_system_object(props: &CanvasProps) -> bool {
+    let Some(emphasis) = &props.emphasis else { return false };
+    deferred::SCENE.run(|| emphasis.names_system_object(&props.board)).unwrap_or_default()
+}
+
+/// Returns whether a board shows a slider's preview, which no stage describes.
+pub fn is_preview(board: &Board) -> bool {
+    board
+        .item(FRAME)
+        .is_some_and(|item| matches!(&item.model, Model::Frame(frame) if frame.is_preview))
+}
+
+/// Renders the text of the stage's card, because screen readers skip the drawing.
+pub fn card_for_screen_readers(emphasis: &Emphasis) -> Html {
+    let Some(text) = emphasis.card_text() else { return Html::default() };
+    html! { <pre class="unseen">{ text }</pre> }
+}
