@@ -1,38 +1,29 @@
-//! Connects the page to its worker: chooses the initial cluster, and routes commands and messages.
+//! Connects the page to its worker: builds the [`Bus`], and routes commands and messages.
 
+mod boot;
+mod commands;
 mod handover;
+mod messages;
 
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
 use protocol::{
-    Clock, Command, DecisionCommand, FileCommand, Message, Micros, Mode, Start, Subscription,
-    TerminalCommand, TerminalMessage, TimeCommand, TimeMessage, View,
+    Clock, Command, DecisionCommand, FileCommand, Mode, Start, TerminalCommand, TimeCommand,
 };
 use yew::prelude::*;
 
-use crate::gate;
-use crate::kit::display::moment;
-use crate::operations::{backup, lessons, remote, saved_exam, scene_link};
 use crate::page::terminal::screen::TerminalAction;
-use crate::page::{
-    Action, Bus, DialogAction, Draft, Guest, Notice, NoticeAction, Page, Phase, PlaceAction,
-    PresentAction, SimulatorAction, ToastAction,
-};
-use crate::platform::focus::focus;
-use crate::platform::query::{self, is_figure};
+use crate::page::{Action, Bus, Diagnosis, Guest, Notice, Page, PresentAction, SimulatorAction};
 use crate::platform::window_events::use_window_event;
 use crate::platform::{deferred, language};
 use crate::runs::autosave::Autosave;
-use crate::runs::location::{self, address, write};
-use crate::runs::start::start_from_url;
-use crate::runs::{lms, run_address, saved_runs, stored_files};
+use crate::runs::location;
 use crate::worker::frame_pacing::FramePacer;
-use crate::worker::handle::WorkerHandle;
-use handover::use_handover;
-
-type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
+use crate::worker::handle::{WorkerHandle, WorkerSlot};
+use boot::start_worker;
+pub use commands::use_commands;
 
 /// Starts the worker, and returns the [`Bus`] that components use to reach it.
 #[hook]
@@ -49,17 +40,56 @@ pub fn use_secondary_bus(page: &UseReducerHandle<Page>, start: Start) -> Bus {
 
 #[hook]
 fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bus {
-    let dispatch = page.dispatcher();
     let current_language = use_state_eq(AttrValue::default);
     let diagnosis = page.allowed().diagnosis;
     // Handlers keep the callbacks of earlier renders, which must obey the current activity too.
     let current_diagnosis = use_memo((), |()| Cell::new(diagnosis));
     current_diagnosis.set(diagnosis);
 
+    let dispatcher = page.dispatcher();
     let shared = use_memo((), |()| {
+        let connection = Connection::new(Callback::from(move |action| dispatcher.dispatch(action)));
+        let bus = connection.bus(current_diagnosis, current_language.setter());
+        (connection, bus)
+    });
+    let (connection, bus) = &*shared;
+
+    let (starting, set_language) = (connection.clone(), bus.set_language.clone());
+    use_effect_with((), move |()| {
+        let is_secondary = secondary.is_some();
+        if is_secondary {
+            starting.autosave.suspend();
+        }
+
+        start_worker(&starting, secondary);
+        if !is_secondary && let Some(code) = language::saved() {
+            set_language.emit(code.into());
+        }
+        move || drop(starting.worker.take())
+    });
+
+    let pacer = connection.pacer.clone();
+    use_window_event("keydown", move |_| pacer.typed());
+    commands::use_requested_file(&page.editor.draft, &bus.send);
+
+    let loaded_modules = deferred::use_loaded_count();
+    Bus { language: (*current_language).clone(), loaded_modules, diagnosis, ..bus.clone() }
+}
+
+/// What outlasts the workers of a page. Clones share it.
+#[derive(Clone)]
+struct Connection {
+    /// The worker of the displayed cluster.
+    worker: WorkerSlot,
+    /// Dispatches an action to the page's reducer.
+    act: Callback<Action>,
+    pacer: FramePacer,
+    autosave: Autosave,
+}
+
+impl Connection {
+    fn new(act: Callback<Action>) -> Connection {
         let worker = WorkerSlot::default();
-        let count = Rc::new(Cell::new(0_u32));
-        let act = Callback::from(move |act: Action| dispatch.dispatch(act));
         let pacer = {
             let worker = worker.clone();
             FramePacer::new(move |seq| send_to(&worker, Command::Ack { seq }))
@@ -70,166 +100,153 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
                 send_to(&worker, Command::Time(TimeCommand::Keep))
             }))
         };
-        let send = {
-            let (worker, pacer, autosave) = (worker.clone(), pacer.clone(), autosave.clone());
-            let act = act.clone();
-            Callback::from(move |command: Command| {
-                let diagnosis = current_diagnosis.get();
-                if diagnosis.refuses(&command) {
-                    let notice = Notice::of(diagnosis.off_text());
-                    return act.emit(Action::Toast(ToastAction::Show(notice)));
-                }
+        Connection { worker, act, pacer, autosave }
+    }
 
-                autosave.before_command(&command);
-                if let Command::Boot { start } = &command {
-                    act.emit(booting(start));
+    fn bus(&self, diagnosis: Rc<Cell<Diagnosis>>, language: UseStateSetter<AttrValue>) -> Bus {
+        let send = self.sender(diagnosis.clone());
+        let visit = self.visit_switch();
+        let end_visit = visit.clone();
+        let worker = self.worker.clone();
+
+        Bus {
+            send: send.reform(move |command| {
+                // A visit saves nothing, so what is dropped on it goes to the user's own run.
+                if opens_file(&command) {
+                    end_visit.emit(None);
                 }
-                if leaves_displayed_time(&command) {
-                    act.emit(Action::Present(PresentAction::Moved));
-                }
-                send_to(&worker, command.clone());
-                autosave.after_command(&command);
-                pacer.wake();
-            })
-        };
-        let run = {
-            let (act, send) = (act.clone(), send.clone());
-            Callback::from(move |line: String| {
-                count.set(count.get() + 1);
-                act.emit(Action::Terminal(TerminalAction::Run {
-                    id: count.get(),
-                    line: line.clone(),
-                }));
-                send.emit(Command::Terminal(TerminalCommand::Run { id: count.get(), line }));
-            })
-        };
-        let visit = {
-            let (act, worker, pacer) = (act.clone(), worker.clone(), pacer.clone());
-            let (autosave, suspended_worker) = (autosave.clone(), WorkerSlot::default());
-            Callback::from(move |to: Option<(Guest, String)>| match to {
-                Some((guest, link)) => {
-                    if !autosave.is_suspended() {
-                        autosave.suspend();
-                        *suspended_worker.borrow_mut() = worker.take();
-                        suspended_worker.borrow().iter().for_each(WorkerHandle::leave);
-                    }
-                    act.emit(Action::Guest(Some(guest.clone())));
-                    record_visit(&guest, &link);
-                    start(&worker, &act, (&pacer, &autosave), Some(Start::Share(link)));
-                }
-                None if suspended_worker.borrow().is_none() => {}
-                None => {
-                    *worker.borrow_mut() = suspended_worker.take();
-                    autosave.wake();
-                    act.emit(Action::Guest(None));
-                    worker.borrow().iter().for_each(WorkerHandle::resume);
-                }
-            })
-        };
-        let restart = {
-            let (act, worker, pacer) = (act.clone(), worker.clone(), pacer.clone());
-            let (autosave, visit) = (autosave.clone(), visit.clone());
-            Callback::from(move |report: Option<String>| {
-                // If another user's cluster is being viewed, "Start fresh" returns to the current
-                // user's cluster.
-                if report.is_none() && autosave.is_suspended() {
+                command
+            }),
+            act: self.act.clone(),
+            run: self.line_runner(send),
+            restart: self.restarter(visit.clone()),
+            visit,
+            worker: Callback::from(move |()| worker.borrow().as_ref().map(WorkerHandle::worker)),
+            language: AttrValue::default(),
+            set_language: self.language_switch(language),
+            loaded_modules: 0,
+            diagnosis: diagnosis.get(),
+        }
+    }
+
+    /// Creates the callback that sends the user's commands, unless the activity forbids them.
+    fn sender(&self, diagnosis: Rc<Cell<Diagnosis>>) -> Callback<Command> {
+        let Connection { worker, act, pacer, autosave } = self.clone();
+        Callback::from(move |command: Command| {
+            let diagnosis = diagnosis.get();
+            if diagnosis.refuses(&command) {
+                return act.emit(Action::toast(Notice::of(diagnosis.off_text())));
+            }
+
+            autosave.before_command(&command);
+            if let Command::Boot { start } = &command {
+                act.emit(boot::booting(start));
+            }
+            if leaves_displayed_time(&command) {
+                act.emit(Action::Present(PresentAction::Moved));
+            }
+
+            send_to(&worker, command.clone());
+            autosave.after_command(&command);
+            pacer.wake();
+        })
+    }
+
+    /// Creates [`Bus::run`].
+    fn line_runner(&self, send: Callback<Command>) -> Callback<String> {
+        let act = self.act.clone();
+        let last_id = Cell::new(0_u32);
+        Callback::from(move |line: String| {
+            last_id.set(last_id.get() + 1);
+            act.emit(Action::Terminal(TerminalAction::Run {
+                id: last_id.get(),
+                line: line.clone(),
+            }));
+            send.emit(Command::Terminal(TerminalCommand::Run { id: last_id.get(), line }));
+        })
+    }
+
+    /// Creates [`Bus::visit`].
+    fn visit_switch(&self) -> Callback<Option<(Guest, String)>> {
+        let connection = self.clone();
+        let suspended = WorkerSlot::default();
+        Callback::from(move |visit| match visit {
+            Some((guest, link)) => connection.begin_visit(guest, link, &suspended),
+            None => connection.end_visit(&suspended),
+        })
+    }
+
+    fn begin_visit(&self, guest: Guest, link: String, suspended: &WorkerSlot) {
+        // When one visit follows another, the user's own worker is already suspended.
+        if !self.autosave.is_suspended() {
+            self.autosave.suspend();
+            *suspended.borrow_mut() = self.worker.take();
+            if let Some(worker) = &*suspended.borrow() {
+                worker.leave();
+            }
+        }
+        self.act.emit(Action::Guest(Some(guest.clone())));
+
+        // Forward and a reload open the visit again from its history entry. Slides are restored from
+        // the open notes, so they need none.
+        if guest != Guest::Notes {
+            let address = location::address().with_mode(Some(Mode::Visit));
+            location::push_with_state(&address, &guest.encode(&link));
+        }
+        start_worker(self, Some(Start::Share(link)));
+    }
+
+    fn end_visit(&self, suspended: &WorkerSlot) {
+        let Some(own_worker) = suspended.take() else { return };
+        *self.worker.borrow_mut() = Some(own_worker);
+        self.autosave.wake();
+        self.act.emit(Action::Guest(None));
+
+        if let Some(worker) = &*self.worker.borrow() {
+            worker.resume();
+        }
+    }
+
+    /// Creates [`Bus::restart`].
+    fn restarter(&self, visit: Callback<Option<(Guest, String)>>) -> Callback<Option<String>> {
+        let connection = self.clone();
+        Callback::from(move |report: Option<String>| {
+            let Connection { worker, act, autosave, .. } = &connection;
+            if report.is_none() {
+                // On another user's cluster, "Start fresh" returns to the current user's.
+                if autosave.is_suspended() {
                     return visit.emit(None);
                 }
-                if report.is_none() {
-                    autosave.discard_crashed();
-                }
-                worker.take();
-                act.emit(Action::Simulator(SimulatorAction::Restarted));
-                start(
-                    &worker,
-                    &act,
-                    (&pacer, &autosave),
-                    report.map(|report| autosave.recovery(report)),
-                );
-            })
-        };
-        let end_visit = visit.clone();
-        let send = send.reform(move |command| {
-            // A visit saves nothing, so what is dropped on it goes to the user's own run.
-            if opens_file(&command) {
-                end_visit.emit(None);
-            }
-            command
-        });
-        let set_language = language_switch(current_language.setter(), &worker, &act, &pacer);
-        let current_worker = {
-            let worker = worker.clone();
-            Callback::from(move |()| worker.borrow().as_ref().map(WorkerHandle::worker))
-        };
-        let language = AttrValue::default();
-        (
-            Bus {
-                send,
-                act,
-                run,
-                restart,
-                visit,
-                worker: current_worker,
-                language,
-                set_language,
-                loaded_modules: 0,
-                diagnosis,
-            },
-            worker,
-            pacer,
-            autosave,
-        )
-    });
-    {
-        let shared = shared.clone();
-        use_effect_with((), move |()| {
-            let (bus, worker, pacer, autosave) = &*shared;
-            let is_secondary = secondary.is_some();
-            if is_secondary {
-                autosave.suspend();
+                autosave.discard_crashed();
             }
 
-            start(worker, &bus.act, (pacer, autosave), secondary);
-            if let Some(code) = language::saved().filter(|_| !is_secondary) {
-                bus.set_language.emit(code.into());
-            }
+            worker.take();
+            act.emit(Action::Simulator(SimulatorAction::Restarted));
+            start_worker(&connection, report.map(|report| autosave.recovery(report)));
+        })
+    }
 
-            let worker = worker.clone();
-            move || drop(worker.take())
+    /// Creates the callback that switches the page and the running worker to another language.
+    fn language_switch(&self, current: UseStateSetter<AttrValue>) -> Callback<AttrValue> {
+        let Connection { worker, act, pacer, .. } = self.clone();
+        let done = Callback::from(move |loaded: Option<AttrValue>| {
+            if loaded.is_none() {
+                act.emit(Action::toast(Notice::bad(t!("web-notice-language-failed"))));
+            }
+            if let Some(worker) = &*worker.borrow() {
+                worker.sync_language();
+            }
+            pacer.wake();
+            current.set(loaded.unwrap_or_default());
         });
+        Callback::from(move |code| language::switch(code, done.clone()))
     }
-    {
-        let pacer = shared.2.clone();
-        use_window_event("keydown", move |_| pacer.typed());
-    }
-    use_requested_file(&page.editor.draft, &shared.0.send);
-    let loaded_modules = deferred::use_loaded_count();
-    Bus { language: (*current_language).clone(), loaded_modules, diagnosis, ..shared.0.clone() }
 }
 
-/// Creates the callback that switches the page and the running worker to another language.
-fn language_switch(
-    current: UseStateSetter<AttrValue>,
-    worker: &WorkerSlot,
-    act: &Callback<Action>,
-    pacer: &FramePacer,
-) -> Callback<AttrValue> {
-    let (worker, act, pacer) = (worker.clone(), act.clone(), pacer.clone());
-    let done = Callback::from(move |loaded: Option<AttrValue>| {
-        if loaded.is_none() {
-            act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!(
-                "web-notice-language-failed"
-            )))));
-        }
-        worker.borrow().iter().for_each(WorkerHandle::sync_language);
-        pacer.wake();
-        current.set(loaded.unwrap_or_default());
-    });
-    Callback::from(move |code| language::switch(code, done.clone()))
-}
-
-fn booting(start: &Start) -> Action {
-    Action::Simulator(SimulatorAction::Booting { is_default: matches!(start, Start::Default) })
+fn send_to(worker: &WorkerSlot, command: Command) {
+    if let Some(worker) = &*worker.borrow() {
+        worker.send(command);
+    }
 }
 
 fn opens_file(command: &Command) -> bool {
@@ -242,267 +259,8 @@ fn opens_file(command: &Command) -> bool {
     }
 }
 
-fn send_to(worker: &WorkerSlot, command: Command) {
-    if let Some(link) = &*worker.borrow() {
-        link.send(command);
-    }
-}
-
-/// Starts a worker and boots `requested` if given, else the saved run, else the cluster that the URL
-/// names.
-fn start(
-    worker: &WorkerSlot,
-    act: &Callback<Action>,
-    (pacer, autosave): (&FramePacer, &Autosave),
-    requested: Option<Start>,
-) {
-    let heard = {
-        let (act, pacer, autosave) = (act.clone(), pacer.clone(), autosave.clone());
-        let recovers =
-            Cell::new(matches!(requested, Some(Start::Report(_))) && !autosave.is_suspended());
-        let has_lesson = Cell::new(false);
-        let passed = Cell::new(false);
-        let is_guest = autosave.is_suspended();
-        let worker = worker.clone();
-        let reply = Callback::from(move |command| send_to(&worker, command));
-        let send_files = reply.reform(Command::Files);
-        let send_download = reply.reform(Command::Fetched);
-        Callback::from(move |mut message: Message| {
-            let mut follow_up = None;
-            match &mut message {
-                Message::Ready { show, scene, .. } => {
-                    apply_show_param(show);
-                    autosave.set_scene(*scene);
-                    has_lesson.set(false);
-                    autosave
-                        .ready()
-                        .into_iter()
-                        .for_each(|id| act.emit(Action::Simulator(SimulatorAction::Replaced(id))));
-                    if !is_guest {
-                        let is_latest = !autosave.is_opening();
-                        act.emit(Action::Place(PlaceAction::Opened { is_latest }));
-                    }
-                    if autosave.is_fallback() {
-                        act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
-                    }
-                }
-                Message::Scene(protocol::SceneMessage::Continued { address, .. }) => {
-                    autosave.set_scene(Some(*address));
-                }
-                Message::Scene(protocol::SceneMessage::Redirected(to)) => {
-                    if let Some(from) = autosave.redirect(to) {
-                        act.emit(Action::Place(PlaceAction::Redirected { from, to: to.clone() }));
-                    }
-                }
-                // An embedded figure doesn't show the "Opened at" notice.
-                Message::Repeated { same: Some(true) | None, .. } if is_figure() => return,
-                Message::Repeated { moment, same: Some(true) | None, .. }
-                    if !autosave.is_suspended() =>
-                {
-                    follow_up = resumed_earlier(moment.at);
-                }
-                Message::Frame(frame) => {
-                    pacer.drawing(frame);
-                    // The clock pauses once the replay after a crash has finished.
-                    if !frame.clock.playing && recovers.take() {
-                        autosave.changed();
-                    }
-                }
-                // A worker also saves unasked, and a student's run must not replace the teacher's.
-                Message::Time(TimeMessage::Kept { .. }) if is_guest => return,
-                Message::Time(TimeMessage::Kept {
-                    fragment,
-                    actions,
-                    title,
-                    detail,
-                    has_progressed,
-                }) => {
-                    let fits =
-                        autosave.keep(fragment, actions.as_deref(), title, detail, *has_progressed);
-                    follow_up = (!fits).then(|| Notice::bad(t!("web-notice-too-long-for-lms")));
-                    autosave.leave_refused_address();
-                }
-                Message::Time(TimeMessage::Elapsed { unsaved_until }) => {
-                    return autosave.elapsed(*unsaved_until);
-                }
-                Message::Time(TimeMessage::TooLong) if is_figure() => return,
-                Message::Terminal(TerminalMessage::Attached(commands)) if !commands.is_empty() => {
-                    autosave.commands_continued();
-                }
-                Message::OpenLink(fragment) => location::go(fragment),
-                Message::Course(_) => remote::keep_course(),
-                Message::Fetch(request) => {
-                    let notify =
-                        act.reform(|text| Action::Toast(ToastAction::Show(Notice::of(text))));
-                    return remote::fetch(request, notify, send_download.clone());
-                }
-                Message::Files(protocol::FileMessage::SceneLink(link)) => {
-                    deferred::SCENE.run(|| scene_link::copy_link(link, &reply, &act));
-                }
-                Message::Files(message) => stored_files::handle(message, &autosave, &send_files),
-                Message::Refused { .. } => {
-                    autosave.refused();
-                    if !is_guest && !autosave.is_opening() {
-                        act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
-                    }
-                }
-                Message::Author(protocol::AuthorMessage::Draft(None)) => autosave.draft_closed(),
-                Message::NewActivity => autosave.expect_new_activity(),
-                Message::Rebuilding => autosave.keep_current_run(),
-                Message::Saved { text } => {
-                    backup::deliver(&reply, protocol::Export::RunFile(text.clone()));
-                }
-                Message::Resilience(protocol::ResilienceMessage::Download(report)) => {
-                    let name = "resilience-report.html".into();
-                    gate::download(&reply, report.clone(), name, "text/html");
-                }
-                Message::Crashed { .. } => autosave.crashed(),
-                Message::ExamDrawn(text) => saved_exam::begin(text),
-                Message::Lesson(None) => {
-                    has_lesson.set(false);
-                    if !is_guest {
-                        gate::set_lesson_locked(false);
-                    }
-                }
-                Message::Lesson(Some(lesson)) => {
-                    // The rules stay until the lesson closes, although the address changes earlier.
-                    if !has_lesson.replace(true) && !is_guest {
-                        let rules = lessons::rules(&lesson.card.name);
-                        let is_locked = rules.is_exam || rules.locks_solution;
-                        gate::set_lesson_locked(is_locked);
-                        if is_locked {
-                            let lock = protocol::ClassCommand::Lock(lesson.card.name.clone());
-                            reply.emit(Command::Class(lock));
-                        }
-                        act.emit(Action::LessonRules(rules));
-                    }
-                    // Checks can pass long after the last command, so save again when they do.
-                    let mut checks = lesson.steps.last().into_iter().flat_map(|step| &step.checks);
-                    let passes = checks.all(|check| check.done);
-                    if !passed.replace(passes) && passes {
-                        autosave.progressed();
-                    }
-                }
-                _ => {}
-            }
-            act.emit(Action::Worker(Box::new(message)));
-            follow_up
-                .into_iter()
-                .for_each(|notice| act.emit(Action::Toast(ToastAction::Show(notice))));
-        })
-    };
-    let lost = {
-        let act = act.clone();
-        Callback::from(move |why: String| act.emit(Action::Simulator(SimulatorAction::Lost(why))))
-    };
-    match WorkerHandle::start(heard, lost, autosave.is_suspended()) {
-        Ok(link) => {
-            if requested.is_none()
-                && run_address::saved_run().is_none()
-                && let Some(address) = run_address::take_address("")
-            {
-                act.emit(Action::Dialog(DialogAction::OpenAddress(address.into())));
-            }
-            let left = run_address::saved_run().filter(|_| requested.is_none());
-            if left.is_some() {
-                act.emit(Action::Simulator(SimulatorAction::Resumed));
-            } else if let Some(link) = run_address::unclaimed().filter(|_| requested.is_none()) {
-                let notice = Notice::of(t!("web-notice-unclaimed"));
-                act.emit(Action::Toast(ToastAction::Show(Notice {
-                    back: Some(NoticeAction::Unclaimed(link)),
-                    ..notice
-                })));
-            } else if requested.is_none() && run_address::names_unknown_run() {
-                let notice = Notice::bad(t!("web-notice-unknown-run"));
-                act.emit(Action::Toast(ToastAction::Show(notice)));
-            }
-            if requested.is_none()
-                && let Some(id) = run_address::latest_elsewhere()
-            {
-                let notice = Notice::of(t!("web-notice-latest")).with(NoticeAction::Latest(id));
-                act.emit(Action::Toast(ToastAction::Show(notice)));
-            }
-            let start = requested.or(left.map(Start::Share)).unwrap_or_else(start_from_url);
-            autosave.begin(&start);
-            act.emit(booting(&start));
-            if let Some(package) = lms::package_command() {
-                link.send(package);
-            }
-            link.send(Command::Boot { start });
-            *worker.borrow_mut() = Some(link);
-        }
-        Err(why) => act.emit(Action::Simulator(SimulatorAction::Lost(why))),
-    }
-}
-
-/// Returns a notice if the run that was restored at `at` had been left running for much longer.
-fn resumed_earlier(at: Micros) -> Option<Notice> {
-    let reached = saved_runs::current()?.number("unsavedUntil") as Micros;
-    let text = t!("web-notice-resumed-earlier", at = moment(at), reached = moment(reached));
-    (reached > at).then(|| Notice::of(text).with(NoticeAction::Anew))
-}
-
-/// Lets the `show` query parameter override the scenario's initial diagram.
-fn apply_show_param(show: &mut Option<Subscription>) {
-    let asked = query::param("show").and_then(|name| View::named(&name));
-    let other = asked.filter(|view| show.as_ref().is_none_or(|show| show.view != *view));
-    if let Some(view) = other {
-        *show = Some(Subscription::new(view, None));
-    }
-}
-
-/// Tells the worker which views are open, which object is selected and which step to play.
-#[hook]
-pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
-    use_handover(page, bus);
-
-    let running = page.simulator.phase == Phase::Running;
-    {
-        let (send, views) = (bus.send.clone(), page.subscriptions());
-        use_effect_with((running, views), move |(running, views)| {
-            if *running {
-                send.emit(Command::Subscribe(views.clone()));
-            }
-        });
-    }
-    {
-        // A deck's own scenes reach each new worker before any request for one of their stages.
-        let (send, files) = (bus.send.clone(), page.present.lecture.deck.scene_files.clone());
-        let is_alive = running || page.simulator.phase == Phase::Starting;
-        use_effect_with((is_alive, files), move |(is_alive, files)| {
-            if *is_alive && !files.is_empty() {
-                send.emit(Command::UseScenes(files.to_vec()));
-            }
-        });
-    }
-    {
-        let send = bus.send.clone();
-        use_effect_with(page.present.lecture.request, move |request| {
-            request.iter().for_each(|request| send.emit(Command::Scene(*request)));
-        });
-    }
-
-    // A scene has no Details, so a tap on an object must not download the worker's code for it.
-    let inspects = page.activity.scene().is_none() || deferred::has(deferred::REST);
-    let selected = if inspects { page.run.side.selected.clone() } else { None };
-    let send = bus.send.clone();
-    use_effect_with((running, selected), move |(running, selected)| {
-        if *running {
-            send.emit(Command::Inspect(selected.clone()));
-        }
-    });
-}
-
-/// Adds the history entry of a visit, from which Forward and a reload can open it again.
-pub fn record_visit(guest: &Guest, link: &str) {
-    // Slides are restored from the open notes, so they need no link.
-    if *guest != Guest::Notes {
-        write(&address().with_mode(Some(Mode::Visit)), true, &guest.encode(link).into());
-    }
-}
-
 /// Returns whether a command moves away from the time being shown.
-pub fn leaves_displayed_time(command: &Command) -> bool {
+fn leaves_displayed_time(command: &Command) -> bool {
     match command {
         Command::Time(
             TimeCommand::Keep
@@ -518,23 +276,4 @@ pub fn leaves_displayed_time(command: &Command) -> bool {
         | Command::Fault(_) => true,
         _ => false,
     }
-}
-
-/// Adds the text that the user chose to edit to the run's files, and focuses the editor.
-#[hook]
-pub fn use_requested_file(draft: &Draft, send: &Callback<Command>) {
-    let send = send.clone();
-    use_effect_with(draft.clone(), move |draft| {
-        if draft.number == 0 {
-            return;
-        }
-
-        // A command's file is in the tree already.
-        if draft.program.is_none() {
-            let file =
-                FileCommand::Add { name: draft.name.to_string(), text: draft.text.to_string() };
-            send.emit(Command::Files(file));
-        }
-        focus(".editor .rich");
-    });
 }

@@ -1,6 +1,6 @@
 //! The page's state and its reducer.
 //!
-//! Each panel has a module with its state, its actions and the function that applies them. What
+//! Each place and activity has a module with its state, its actions and the function that applies them. What
 //! belongs to one run is in [`RunState`], which is replaced whole when another run opens.
 
 mod activity;
@@ -190,6 +190,13 @@ pub enum Action {
     Filter(Filter),
     /// A draft's lesson file has been validated. Holds the file and its errors.
     DraftValidated(String, Vec<protocol::DraftProblem>),
+}
+
+impl Action {
+    /// Returns the action that shows a notice.
+    pub fn toast(notice: Notice) -> Action {
+        Action::Toast(ToastAction::Show(notice))
+    }
 }
 
 impl Reducible for Page {

@@ -1,5 +1,4 @@
-//! The modal dialog that hosts Share, Find, Help and the other dialogs, and the shared copy
-//! button.
+//! The modal dialog that hosts Share, Find, Help and the other dialogs.
 
 use std::rc::Rc;
 

@@ -9,6 +9,7 @@ pub fn full_app_link(name: &str) -> Html {
     link_to(format!("./?show={name}{}", hash.unwrap_or_default()))
 }
 
+/// Like [`full_app_link`], for a given URL.
 pub fn link_to(href: String) -> Html {
     html! {
         <a class="button full" {href} target="_blank" aria-label={t!("web-figure-open")} title={t!("web-figure-open")}>

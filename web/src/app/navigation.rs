@@ -8,15 +8,13 @@ use crate::activities::tutorial;
 use crate::operations::open_run;
 use crate::page::{
     Action, Bus, DialogAction, Guest, Move, Notice, Page, Phase, PlaceAction, Position,
-    PresentAction, Request, ToastAction,
+    PresentAction, Request,
 };
-use crate::platform::deferred;
 use crate::platform::query::is_figure;
 use crate::platform::storage::storage;
 use crate::platform::window_events::use_window_event;
-use crate::runs::location::{
-    CHANGED_EVENT, address, entry_state, handled, mark_handled, push, replace,
-};
+use crate::platform::{deferred, dom};
+use crate::runs::location::{self, address};
 use crate::runs::run_address;
 
 /// Follows the browser's address, carries out the page's requests, and sets the window's title.
@@ -26,11 +24,11 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     let act = bus.act.clone();
     use_effect_with((), move |()| act.emit(arrival()));
     let act = bus.act.clone();
-    use_window_event(CHANGED_EVENT, move |_| act.emit(arrival()));
+    use_window_event(location::CHANGED_EVENT, move |_| act.emit(arrival()));
 
     let handler_bus = bus.clone();
     use_window_event("hashchange", move |_| {
-        let previous = mark_handled();
+        let previous = location::mark_handled();
         handler_bus.act.emit(arrival());
         // A dialog belongs to the screen below it.
         handler_bus.act.emit(Action::Dialog(DialogAction::Close));
@@ -57,7 +55,7 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     use_slide_position(page);
     use_scene_origin(page, bus);
     use_effect_with(page.title(), |title| {
-        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+        if let Some(document) = dom::document() {
             document.set_title(title);
         }
     });
@@ -84,7 +82,7 @@ fn use_scene_origin(page: &Page, bus: &Bus) {
 }
 
 fn arrival() -> Action {
-    Action::Place(PlaceAction::Arrived(handled()))
+    Action::Place(PlaceAction::Arrived(location::handled()))
 }
 
 /// Returns the slide of the next address, if both addresses name slides of the same deck.
@@ -106,7 +104,7 @@ fn leave(previous: &Address, bus: &Bus) {
 /// Says that this browser lacks the address's run, and returns to the one that is open.
 fn refuse_unknown_run(bus: &Bus) {
     bus.visit.emit(None);
-    bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("web-notice-unknown-run")))));
+    bus.act.emit(Action::toast(Notice::bad(t!("web-notice-unknown-run"))));
     bus.act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
 }
 
@@ -114,10 +112,10 @@ fn carry_out(request: &Request, bus: &Bus) {
     match request {
         Request::Push(next) => {
             let previous = address();
-            push(next);
+            location::push(next);
             leave(&previous, bus);
         }
-        Request::Replace(next) => replace(next),
+        Request::Replace(next) => location::replace(next),
         Request::Send(command) => bus.send.emit((**command).clone()),
     }
 }
@@ -142,14 +140,14 @@ fn use_visits(page: &Page, bus: &Bus) {
         (Some(Mode::Visit), _) => match recorded_visit() {
             Some(visit) => bus.visit.emit(Some(visit)),
             // The address was copied from another tab.
-            None => replace(&address().with_mode(None)),
+            None => location::replace(&address().with_mode(None)),
         },
         _ => {}
     });
 }
 
 fn recorded_visit() -> Option<(Guest, String)> {
-    Guest::decode(&entry_state()?)
+    Guest::decode(&location::entry_state()?)
 }
 
 /// Keeps the step of a deck's slide in its history entry, because the address has only the slide.
@@ -161,10 +159,8 @@ fn use_slide_position(page: &Page) {
     use_effect_with((position, page.place.address.mode), |(position, _)| {
         if let Some(Position { slide, step, stage }) = *position
             && address().mode == Some(Mode::Slide(slide))
-            && let Some(history) = web_sys::window().and_then(|window| window.history().ok())
         {
-            // If the browser refuses, a reload opens an earlier step.
-            let _ = history.replace_state(&format!("{step}/{stage}").into(), "");
+            location::set_entry_state(&format!("{step}/{stage}"));
         }
     });
 }
@@ -175,7 +171,7 @@ fn position_in(slide: usize) -> Position {
 }
 
 fn recorded_position(slide: usize) -> Option<Position> {
-    let state = entry_state()?;
+    let state = location::entry_state()?;
     let (step, stage) = state.split_once('/')?;
     Some(Position { slide, step: step.parse().ok()?, stage: stage.parse().ok()? })
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::operations::import;
 use crate::page::{
-    Action, Bus, Dialog, DialogAction, LayoutAction, Notice, Page, Tab, ToastAction, window_size,
+    Action, Bus, Dialog, DialogAction, LayoutAction, Notice, Page, Tab, window_size,
 };
 use crate::places::diagram::count::counted;
 use crate::platform::focus::focus;
@@ -66,11 +66,11 @@ pub fn use_global_handlers(bus: &Bus) {
     });
     let act = bus.act.clone();
     use_window_event("orrery-download-failed", move |_| {
-        act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("web-notice-download-failed")))));
+        act.emit(Action::toast(Notice::bad(t!("web-notice-download-failed"))));
     });
     let act = bus.act.clone();
     use_window_event("orrery-offline-ready", move |_| {
-        act.emit(Action::Toast(ToastAction::Show(Notice::of(t!("web-notice-offline-ready")))));
+        act.emit(Action::toast(Notice::of(t!("web-notice-offline-ready"))));
     });
     let act = bus.act.clone();
     use_window_event("orrery-editor-closed", move |_| {

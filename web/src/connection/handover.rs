@@ -10,7 +10,7 @@ use protocol::SceneAddress;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, Notice, Page, PresentAction, Still, ToastAction};
+use crate::page::{Action, Bus, Notice, Page, PresentAction, Still};
 use crate::platform::js::property;
 use crate::platform::window_events::use_window_event_while;
 
@@ -45,7 +45,7 @@ pub fn use_handover(page: &Page, bus: &Bus) {
 
     let act = bus.act.clone();
     use_window_event_while(still.is_some(), "orrery-tap-failed", move |_| {
-        act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!("present-tap-failed")))));
+        act.emit(Action::toast(Notice::bad(t!("present-tap-failed"))));
     });
 
     // In a window of another size, such as a full screen, the diagram gets its own layout.

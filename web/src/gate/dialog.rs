@@ -12,7 +12,7 @@ use yew::AppHandle;
 use yew::prelude::*;
 
 use super::link_contents::review_contents;
-use crate::platform::dom::found;
+use crate::platform::dom::{self, found};
 
 thread_local! {
     static OPEN: RefCell<Option<AppHandle<Consent>>> = const { RefCell::new(None) };
@@ -31,7 +31,7 @@ pub fn ask(review: Review, question: String, onagree: Callback<()>) {
 
 fn new_root() -> Option<web_sys::Element> {
     remove_root();
-    let document = web_sys::window()?.document()?;
+    let document = dom::document()?;
     let root = document.create_element("div").ok()?;
     root.set_id("consent");
     document.body()?.append_child(&root).ok()?;

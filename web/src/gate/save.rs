@@ -5,6 +5,8 @@ use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 use super::Cleared;
 
+use crate::platform::dom;
+
 /// Downloads `text` as a file with the given media type. Errors come from the DOM.
 pub fn save_text(name: &str, media: &str, text: &Cleared) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
@@ -19,8 +21,9 @@ pub fn save_bytes(name: &str, bytes: &[u8], _source: &Cleared) -> Result<(), JsV
     save_blob(name, &Blob::new_with_u8_array_sequence(&parts)?)
 }
 
+/// Downloads a picture of the diagram. Text goes through [`save_text`], which requires the gate's consent.
 pub fn save_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
-    let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
+    let document = dom::document().ok_or("no document")?;
     let data_url = Url::create_object_url_with_blob(blob)?;
     let link: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
     link.set_href(&data_url);

@@ -9,6 +9,7 @@ pub fn svg_url(svg: &str) -> String {
     format!("data:image/svg+xml;charset=utf-8,{}", String::from(data))
 }
 
+/// Converts an area of a diagram to pixels of its canvas.
 pub fn to_pixels(area: Area, zoom: f64) -> Area {
     Area { x: area.x * zoom, y: (area.y - TOP) * zoom, w: area.w * zoom, h: area.h * zoom }
 }

@@ -9,7 +9,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, File, FileList, FileReader, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, LayoutAction, Notice, Tab, ToastAction};
+use crate::page::{Action, Bus, LayoutAction, Notice, Tab};
+use crate::platform::dom;
 use crate::platform::js::property;
 use crate::platform::keys::is_typing;
 use crate::platform::window_events::use_window_event;
@@ -108,7 +109,7 @@ pub fn choose_folder(onfiles: Callback<FileList>) -> Callback<MouseEvent> {
 
 /// Opens the browser's file chooser, whose `<input>` has this attribute.
 fn choose((name, value): (&str, &str), onchosen: impl FnOnce(FileList) + 'static) -> Option<()> {
-    let input = web_sys::window()?.document()?.create_element("input").ok()?;
+    let input = dom::document()?.create_element("input").ok()?;
     let input: HtmlInputElement = input.unchecked_into();
     input.set_type("file");
     input.set_attribute(name, value).ok()?;
@@ -145,9 +146,8 @@ pub fn send_file(bus: &Bus, file: &File, command: fn(String, Vec<u8>) -> Command
 /// Passes a file's contents to `onread`. If it can't be read, shows why and passes `None`.
 fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'static) {
     let name = file.name();
-    let notify = bus.act.reform(move |reason| {
-        Action::Toast(ToastAction::Show(Notice::bad(format!("{name}: {reason}"))))
-    });
+    let notify =
+        bus.act.reform(move |reason| Action::toast(Notice::bad(format!("{name}: {reason}"))));
     if file.size() > FILE_BYTES_MAX {
         notify.emit(t!("web-cluster-file-too-large"));
         return onread(None);

@@ -7,6 +7,11 @@ use protocol::{LECTURES, SceneAddress};
 
 use crate::runs::location;
 
+thread_local! {
+    /// The step of the built-in lecture that this page showed last.
+    static LAST_STEP: Cell<SceneAddress> = Cell::default();
+}
+
 /// Opens the lecture with this index where the user left it, in case they closed it by accident.
 pub fn resume_lecture(lecture: usize) {
     let scenes = &LECTURES[lecture];
@@ -30,9 +35,4 @@ pub fn lecture_title(lecture: usize) -> &'static str {
 /// Records where the user is in a built-in lecture, for [`resume_lecture`].
 pub fn remember_step(step: SceneAddress) {
     LAST_STEP.set(step);
-}
-
-thread_local! {
-    /// The step of the built-in lecture that this page showed last.
-    static LAST_STEP: Cell<SceneAddress> = Cell::default();
 }

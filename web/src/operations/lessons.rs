@@ -7,6 +7,9 @@ use crate::operations::{open_run, saved_exam};
 use crate::page::{Action, Bus, LessonRules, Screen};
 use crate::runs::{location, run_address};
 
+/// The first lesson of the built-in course.
+const FIRST_LESSON: &str = "self-heal";
+
 /// Returns the conditions of the lesson `name`, which is opening at the current address.
 pub fn rules(name: &str) -> LessonRules {
     let link = location::class_link();
@@ -60,6 +63,3 @@ pub fn open_fragment(fragment: &str, bus: &Bus) {
         open_run::open_url(bus);
     }
 }
-
-/// The first lesson of the built-in course.
-const FIRST_LESSON: &str = "self-heal";

@@ -9,6 +9,8 @@ use crate::page::{Action, Bus, Dialog, DialogAction, Guest, NoticeAction};
 use crate::platform::dom::confirm;
 use crate::runs::location;
 
+const OUTPUT_FILE: &str = "orrery-terminal.txt";
+
 /// Does what a notice's button says.
 pub fn perform(action: &NoticeAction, bus: &Bus) {
     match action {
@@ -45,5 +47,3 @@ pub fn perform(action: &NoticeAction, bus: &Bus) {
         }
     }
 }
-
-const OUTPUT_FILE: &str = "orrery-terminal.txt";

@@ -71,6 +71,7 @@ pub fn minutes_to_wait(result: &JsRecord) -> Option<u16> {
     (minutes > 0).then_some(minutes)
 }
 
+/// Returns the message about a request that waits for a retry.
 pub fn wait_text(wait: &JsRecord) -> String {
     let (state, host) = (wait.text("state"), wait.text("host"));
     t!("web-remote-waiting", state, host, seconds = wait.number("seconds") as u32)
@@ -81,6 +82,7 @@ fn bytes_of(found: &JsRecord) -> Vec<u8> {
     js_sys::Uint8Array::new(&bytes).to_vec()
 }
 
+/// Sends the worker what was downloaded from an address.
 pub fn open(bus: &Bus, address: &str, found: &JsRecord) {
     bus.send.emit(Command::Open(RemoteFile {
         address: address.into(),

@@ -5,7 +5,7 @@ use protocol::{Command, Export, FIRST_OWN_SCENE, SceneAddress};
 use yew::prelude::*;
 
 use crate::gate::{self, clipboard};
-use crate::page::{Action, Notice, ToastAction};
+use crate::page::{Action, Notice};
 use crate::runs::location::here;
 
 /// Copies the URL of the scene that has this share link.
@@ -22,7 +22,7 @@ pub fn copy(
     send: &Callback<Command>,
     act: &Callback<Action>,
 ) {
-    let notify = act.reform(|notice| Action::Toast(ToastAction::Show(notice)));
+    let notify = act.reform(Action::toast);
     if link.is_empty() {
         return notify.emit(Notice::bad(t!("present-scene-too-long")));
     }
@@ -38,6 +38,7 @@ pub fn copy(
     });
 }
 
+/// Returns the URL that opens a scene's address on this page.
 pub fn scene_url(address: &str) -> String {
     format!("{}{address}", here())
 }

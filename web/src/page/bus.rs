@@ -4,7 +4,7 @@ use protocol::{BrowserCommand, Key, TimeCommand, UserAction, Value};
 use yew::prelude::*;
 use yew::{AttrValue, Callback};
 
-use super::{Action, Diagnosis, Guest, LayoutAction, Notice, Tab, ToastAction};
+use super::{Action, Diagnosis, Guest, LayoutAction, Notice, Tab};
 
 /// The context through which components send worker commands and page actions.
 #[derive(Clone, PartialEq)]
@@ -63,10 +63,7 @@ impl Bus {
         self.perform(&action.deed);
         if !action.expect.is_empty() {
             let text = action.expect.clone();
-            self.act.emit(Action::Toast(ToastAction::Show(Notice {
-                undo: action.undo.clone(),
-                ..Notice::of(text)
-            })));
+            self.act.emit(Action::toast(Notice { undo: action.undo.clone(), ..Notice::of(text) }));
         }
     }
 }

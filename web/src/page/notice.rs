@@ -189,8 +189,8 @@ mod tests {
     fn a_warning_about_unsaved_work_outlasts_other_notices() {
         let warning = Notice::unsaved("Too long for a link.");
         let actions = [
-            Action::Toast(ToastAction::Show(warning.clone())),
-            Action::Toast(ToastAction::Show(Notice::bad("No such lesson."))),
+            Action::toast(warning.clone()),
+            Action::toast(Notice::bad("No such lesson.")),
             Action::Present(PresentAction::Moved),
             Action::Toast(ToastAction::Dismiss),
         ];

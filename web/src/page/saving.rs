@@ -1,5 +1,4 @@
-//! What the page says about saving. All of it follows from what `web/storage/runs.js` reports about
-//! its writes.
+//! What the page says about saving. All of it follows from the [`SavingState`].
 
 use std::rc::Rc;
 

@@ -8,6 +8,9 @@ use i18n::t;
 use super::notice_action::NoticeAction;
 use super::{EditorState, Notice, Page, PresentState};
 
+/// The maximum number of automatic restarts.
+pub const REPORTS_MAX: usize = 8;
+
 /// What the page knows about its worker.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SimulatorState {
@@ -108,6 +111,3 @@ pub struct CrashLog {
     /// The replay log of the run.
     pub log: String,
 }
-
-/// The maximum number of automatic restarts.
-pub const REPORTS_MAX: usize = 8;

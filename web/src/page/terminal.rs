@@ -1,4 +1,4 @@
-//! Applies commands and their output to the terminal, and decides when it opens.
+//! The terminal's state. Applies commands and their output to it, and decides when it opens.
 
 mod attach;
 pub mod entry;

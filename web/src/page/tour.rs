@@ -2,6 +2,12 @@
 
 use crate::platform::storage;
 
+/// The number of tasks.
+pub const TOUR_TASKS: u8 = 4;
+
+/// The key in local storage.
+pub const TOUR_SETTING: &str = "guide";
+
 /// The user's progress through the tour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TourState {
@@ -33,9 +39,3 @@ impl TourState {
         *self = TourState { done: self.done, ..TourState::default() };
     }
 }
-
-/// The number of tasks.
-pub const TOUR_TASKS: u8 = 4;
-
-/// The key in local storage.
-pub const TOUR_SETTING: &str = "guide";

@@ -17,7 +17,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::page::{Action, Applied, Bus, LayoutAction, Notice, PlaceAction, Tab, ToastAction};
+use crate::page::{Action, Applied, Bus, LayoutAction, Notice, PlaceAction, Tab};
 use crate::widgets::follow::Follow;
 use crate::widgets::prompt::KeyRow;
 
@@ -150,13 +150,9 @@ fn request_handler(bus: Bus) -> JsValue {
             bus.send.emit(Command::Files(*command));
         }
         Ok(ScriptRequest::Apply(yaml)) => bus.send.emit(Command::Apply { yaml }),
-        Ok(ScriptRequest::Notify(text)) => {
-            bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(text))))
-        }
+        Ok(ScriptRequest::Notify(text)) => bus.act.emit(Action::toast(Notice::bad(text))),
         Ok(ScriptRequest::Show) => bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files))),
-        Err(error) => {
-            bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(error.to_string()))))
-        }
+        Err(error) => bus.act.emit(Action::toast(Notice::bad(error.to_string()))),
     };
     Closure::<dyn Fn(JsValue)>::new(handle).into_js_value()
 }

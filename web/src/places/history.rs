@@ -1,4 +1,4 @@
-//! The History tab, the Undo and Redo buttons, and Present mode's menu of branches.
+//! The History tab, and Present mode's menu of branches.
 
 pub mod bookmarks;
 

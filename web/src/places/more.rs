@@ -11,6 +11,7 @@ use crate::kit::icon::{self, icon};
 use crate::page::{Bus, Dialog, DialogAction};
 use crate::widgets::buttons::open_dialog;
 
+/// Renders the More menu.
 pub fn more_menu(bus: &Bus) -> Html {
     let item = |label, shortcut: &str, dialog| {
         let onclick = open_dialog("#more > summary", DialogAction::Open(dialog), bus);

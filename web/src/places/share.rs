@@ -221,6 +221,7 @@ fn warning(link: &str) -> Html {
     html! { <p class="note link-warning">{ text }</p> }
 }
 
+/// Renders the button that opens the Share dialog.
 pub fn share_button(bus: &Bus) -> Html {
     let bus = bus.clone();
     html! {

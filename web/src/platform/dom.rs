@@ -3,13 +3,17 @@
 use diagram::Size;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Element, HtmlElement, ResizeObserver};
+use web_sys::{Document, Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
+
+/// Returns the page's document.
+pub fn document() -> Option<Document> {
+    web_sys::window()?.document()
+}
 
 /// Returns the first element that matches `selector`.
 pub fn found(selector: &str) -> Option<HtmlElement> {
-    let document = web_sys::window().and_then(|window| window.document());
-    document.and_then(|d| d.query_selector(selector).ok().flatten())?.dyn_into().ok()
+    document()?.query_selector(selector).ok()??.dyn_into().ok()
 }
 
 /// Clicks the first element that matches `selector`.
@@ -17,13 +21,14 @@ pub fn press(selector: &str) {
     found(selector).iter().for_each(HtmlElement::click);
 }
 
-/// Tracks the size available to the diagram. Keeps the last size while the table view is shown.
+/// Tracks an element's size, and keeps the last one while the element is gone. Change `is_replaced`
+/// when `frame` starts or stops referring to an element.
 #[hook]
-pub fn use_size(frame: NodeRef, as_table: bool) -> UseStateHandle<Size> {
+pub fn use_size(frame: NodeRef, is_replaced: bool) -> UseStateHandle<Size> {
     let size = use_state(|| Size { w: 900.0, h: 440.0 });
     {
         let size = size.setter();
-        use_effect_with((frame, as_table), move |(frame, _)| {
+        use_effect_with((frame, is_replaced), move |(frame, _)| {
             let element = frame.cast::<Element>();
             let measured = element.clone();
             let measure = Closure::<dyn FnMut()>::new(move || {

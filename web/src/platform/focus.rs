@@ -6,7 +6,13 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
 use crate::platform::deferred;
-use crate::platform::dom::found;
+use crate::platform::dom::{self, found};
+
+/// Selects the diagram, which has the focus whenever no control needs it.
+pub const DIAGRAM: &str = ".stage [role=application]";
+
+/// Selects the part of Details that scrolls and takes the focus.
+pub const DETAILS: &str = "#details-page";
 
 /// An element can't take the focus until it's visible, so a request is tried several times.
 const RETRIES: u32 = 20;
@@ -69,7 +75,7 @@ fn attempt(retries: u32) {
 }
 
 fn active_element() -> Option<Element> {
-    web_sys::window()?.document()?.active_element()
+    dom::document()?.active_element()
 }
 
 /// Tries to focus an element, and returns whether it now has focus.
@@ -83,9 +89,3 @@ pub fn focus_now(selector: &str) -> bool {
     let _ = element.focus();
     active_element().as_ref() == Some(element.as_ref())
 }
-
-/// Selects the diagram, which has the focus whenever no control needs it.
-pub const DIAGRAM: &str = ".stage [role=application]";
-
-/// Selects the part of Details that scrolls and takes the focus.
-pub const DETAILS: &str = "#details-page";

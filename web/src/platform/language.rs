@@ -8,7 +8,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::platform::storage;
+use crate::platform::{dom, storage};
 
 /// Each language's code and its name in that language. English, which is compiled in, has no code.
 pub const LANGUAGES: [(&str, &str); 2] = [("", "English"), ("de", "Deutsch")];
@@ -75,8 +75,7 @@ fn activate(code: &str, catalogs: &str) {
     if *CATALOGS.replace(catalogs.into()) != *catalogs {
         i18n::set_translation(catalogs);
     }
-    let document = web_sys::window().and_then(|window| window.document());
-    if let Some(root) = document.and_then(|document| document.document_element()) {
+    if let Some(root) = dom::document().and_then(|document| document.document_element()) {
         // Fails only for an invalid attribute name.
         let _ = root.set_attribute("lang", tag(code));
     }

@@ -3,6 +3,7 @@
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
+use crate::platform::dom;
 use crate::platform::focus::focus_now;
 
 /// Closes every menu.
@@ -17,8 +18,8 @@ pub fn close_other_menus(event: MouseEvent) {
 
 /// Closes every menu except those that contain `except`. Returns whether any menu was open.
 pub fn close_all_menus(except: Option<&web_sys::Element>) -> bool {
-    let document = web_sys::window().and_then(|window| window.document());
-    let open = document.and_then(|d| d.query_selector_all("details.menu[open]").ok());
+    let open =
+        dom::document().and_then(|document| document.query_selector_all("details.menu[open]").ok());
     let Some(open) = open else { return false };
     for i in 0..open.length() {
         let menu = open.get(i).and_then(|node| node.dyn_into::<web_sys::Element>().ok());

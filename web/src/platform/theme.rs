@@ -3,7 +3,7 @@
 
 use i18n::{Message, msg};
 
-use crate::platform::{query, storage};
+use crate::platform::{dom, query, storage};
 
 /// A theme defined in `tokens.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,8 +50,7 @@ pub fn show(theme: Theme) {
         return;
     }
 
-    let document = web_sys::window().and_then(|window| window.document());
-    if let Some(root) = document.and_then(|document| document.document_element()) {
+    if let Some(root) = dom::document().and_then(|document| document.document_element()) {
         // Fails only for an invalid attribute name.
         let _ = root.set_attribute("data-theme", theme.name());
     }

@@ -9,6 +9,19 @@ use yew::prelude::*;
 use crate::gate::Cleared;
 use crate::platform::query::is_figure;
 
+/// The URL fragment prefix of a lesson.
+pub const LESSON: &str = "#lesson/";
+
+/// The URL fragment prefix of a cluster that the user created while a lesson's URL was open. A
+/// number follows it.
+pub const OWN: &str = "#own/";
+
+/// The URL fragment of the default cluster that starts if the page's first address can't be opened.
+pub const FALLBACK: &str = "#own/0";
+
+/// The URL fragment prefix of a run that has a draft of the lesson editor.
+pub const DRAFT: &str = "#own/lesson-";
+
 /// Announces a change of the address for which the browser has no event.
 pub const CHANGED_EVENT: &str = "orrery-address";
 
@@ -44,12 +57,17 @@ pub fn push(address: &Address) {
     write(address, true, &JsValue::NULL);
 }
 
+/// Like [`push`], and stores a text with the entry, which [`entry_state`] returns.
+pub fn push_with_state(address: &Address, state: &str) {
+    write(address, true, &state.into());
+}
+
 /// Changes the current history entry, without opening its run.
 pub fn replace(address: &Address) {
     write(address, false, &JsValue::NULL);
 }
 
-pub fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> {
+fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> {
     let (window, current) = (web_sys::window()?, address());
     // The user's own navigation wins, even before its event has arrived.
     if HANDLED.with_borrow(|handled| *handled != current) {
@@ -71,8 +89,17 @@ pub fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> 
     window.dispatch_event(&Event::new(CHANGED_EVENT).ok()?).ok().map(drop)
 }
 
+/// Returns the text that is stored with the current history entry.
 pub fn entry_state() -> Option<String> {
     web_sys::window()?.history().ok()?.state().ok()?.as_string()
+}
+
+/// Stores a text with the current history entry.
+pub fn set_entry_state(state: &str) {
+    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
+        // If the browser refuses, a reload finds the earlier text.
+        let _ = history.replace_state(&state.into(), "");
+    }
 }
 
 /// Parses the page's URL as a class link.
@@ -97,16 +124,3 @@ pub fn here() -> String {
 pub fn hash() -> String {
     address().run
 }
-
-/// The URL fragment prefix of a lesson.
-pub const LESSON: &str = "#lesson/";
-
-/// The URL fragment prefix of a cluster that the user created while a lesson's URL was open. A
-/// number follows it.
-pub const OWN: &str = "#own/";
-
-/// The URL fragment of the default cluster that starts if the page's first address can't be opened.
-pub const FALLBACK: &str = "#own/0";
-
-/// The URL fragment prefix of a run that has a draft of the lesson editor.
-pub const DRAFT: &str = "#own/lesson-";

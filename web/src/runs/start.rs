@@ -7,13 +7,13 @@ use crate::runs::{location, presentation, student};
 
 /// Returns the cluster that the page's URL names.
 pub fn start_from_url() -> Start {
-    let Some(location) = web_sys::window().map(|window| window.location()) else {
+    let Some(window) = web_sys::window() else {
         return Start::Default;
     };
     if let Some(link) = location::class_link() {
         return class_start(link);
     }
-    start_of(&location.search().unwrap_or_default(), &location::hash())
+    start_of(&window.location().search().unwrap_or_default(), &location::hash())
 }
 
 fn start_of(search: &str, hash: &str) -> Start {

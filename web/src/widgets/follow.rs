@@ -10,6 +10,7 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, StageAction};
+use crate::platform::dom;
 use crate::platform::focus::{self, focus};
 
 /// Sends a Follow command to the worker.
@@ -134,9 +135,10 @@ pub fn handle_remote_key(event: &KeyboardEvent) -> bool {
         matches!(&*element.tag_name(), "INPUT" | "TEXTAREA" | "SELECT")
             || element.closest("dialog, .menu[open]").is_ok_and(|found| found.is_some())
     };
-    let document = web_sys::window().and_then(|window| window.document());
-    let taken = event.default_prevented() || target.is_some_and(busy);
-    let Some(document) = document.filter(|_| !taken) else { return false };
+    if event.default_prevented() || target.is_some_and(busy) {
+        return false;
+    }
+    let Some(document) = dom::document() else { return false };
     let button = buttons.iter().find_map(|id| document.get_element_by_id(id));
     let button = button.and_then(|element| element.dyn_into::<HtmlElement>().ok());
     button.iter().for_each(HtmlElement::click);

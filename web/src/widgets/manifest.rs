@@ -13,7 +13,7 @@ macro_rules! t {
     };
 }
 
-pub mod detached;
+mod detached;
 mod document;
 mod highlights;
 mod note;
@@ -34,6 +34,7 @@ use crate::platform::deferred;
 use crate::platform::dom::{found, scroll_into_view};
 use crate::platform::focus::DETAILS;
 use detached::AnnounceDiagram;
+pub use detached::DetachedManifest;
 use document::Document;
 use highlights::{Highlights, NAME, Origin, Shape};
 use pointing::use_pointing;

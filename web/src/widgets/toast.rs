@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::kit::icon::{self, icon};
 use crate::operations::{notice, open_run};
 use crate::page::{Action, Bus, Notice, Page, Screen, ToastAction};
-use crate::platform::dom::found;
+use crate::platform::dom::{self, found};
 use crate::platform::window_events::use_window_event;
 use crate::platform::{deferred, query};
 
@@ -76,7 +76,7 @@ fn toast(notice: &Notice, dismiss: Option<ToastAction>, bus: &Bus) -> Html {
             if let Some(undo) = &notice.undo {
                 bus.perform(undo);
             } else if let Some(action) = &notice.back {
-                notice::perform(&action, &bus);
+                notice::perform(action, &bus);
             }
         })
     };
@@ -123,8 +123,7 @@ pub fn use_notice_expiry(page: &Page, bus: &Bus) {
     let act = bus.act.clone();
     use_effect_with(page.toasts.notice.clone(), move |notice| {
         let expire = move || {
-            let document = web_sys::window().and_then(|window| window.document());
-            let is_hidden = document.is_some_and(|document| document.hidden());
+            let is_hidden = dom::document().is_some_and(|document| document.hidden());
             // A reader may reach an embedded figure long after it has failed to open.
             let held = found(".toast:is(:hover, :focus-within), .embedded .toast.bad");
             if !is_hidden && held.is_none() {

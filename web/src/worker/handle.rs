@@ -16,6 +16,9 @@ use crate::gate;
 use crate::platform::{deferred, language};
 use crate::worker::early_message;
 
+/// A shared place for a worker, which is empty until one has started and after it has ended.
+pub type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
+
 /// A handle to a running worker. Dropping it terminates the worker.
 pub struct WorkerHandle {
     worker: Worker,

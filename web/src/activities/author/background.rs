@@ -1,18 +1,15 @@
 //! Runs a command that blocks its worker, without stopping the cluster on screen.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use gloo_timers::callback::Timeout;
 use protocol::{AuthorCommand, AuthorMessage, ClassMessage, Command, Message};
 use yew::Callback;
 
 use crate::operations::job::run_job;
-use crate::worker::handle::WorkerHandle;
+use crate::worker::handle::WorkerSlot;
 
 /// A worker that lives until it has answered one command, or is canceled.
 #[derive(Clone, Default)]
-pub struct Job(Rc<RefCell<Option<WorkerHandle>>>);
+pub struct Job(WorkerSlot);
 
 impl Job {
     /// Starts the worker. `ondone` gets its answer, or the reason why there is none.

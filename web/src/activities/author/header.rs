@@ -12,8 +12,7 @@ use crate::gate::{self, Cleared};
 use crate::kit::icon::{self, icon};
 use crate::operations::{open_run, remote};
 use crate::page::{
-    Action, AuthorState, Bus, DialogAction, Guest, Notice, ToastAction, use_language,
-    use_saving_state,
+    Action, AuthorState, Bus, DialogAction, Guest, Notice, use_language, use_saving_state,
 };
 use crate::runs::saving_state::WriteStatus;
 
@@ -76,7 +75,7 @@ fn export_yaml(state: &AuthorState, bus: &Bus) {
 }
 
 fn export_scorm(state: &AuthorState, bus: &Bus) {
-    let notify = bus.act.reform(|notice| Action::Toast(ToastAction::Show(notice)));
+    let notify = bus.act.reform(Action::toast);
     if !state.is_valid() {
         return notify.emit(Notice::bad(t!("web-author-not-valid")));
     }

@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 use super::form::Form;
 use crate::operations::import;
-use crate::page::{Action, Notice, ToastAction};
+use crate::page::{Action, Notice};
+use crate::platform::dom;
 
 /// The widths to try, in pixels. The first is twice that of a lesson's text.
 const WIDTHS: [u32; 4] = [760, 570, 380, 280];
@@ -34,9 +35,7 @@ pub fn choose(form: Form<'_>) -> Callback<MouseEvent> {
                     step,
                     DraftEdit::AddImage(file.name(), url),
                 ))),
-                None => bus.act.emit(Action::Toast(ToastAction::Show(Notice::bad(t!(
-                    "web-author-bad-image"
-                ))))),
+                None => bus.act.emit(Action::toast(Notice::bad(t!("web-author-bad-image")))),
             }
             // Revoking can't fail.
             let _ = Url::revoke_object_url(&loaded.src());
@@ -55,7 +54,7 @@ fn encode(image: &HtmlImageElement, width_max: u32) -> Option<String> {
     let height = (image.natural_height() * width).checked_div(image.natural_width())?.max(1);
 
     let canvas: HtmlCanvasElement =
-        web_sys::window()?.document()?.create_element("canvas").ok()?.unchecked_into();
+        dom::document()?.create_element("canvas").ok()?.unchecked_into();
     canvas.set_width(width);
     canvas.set_height(height);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.unchecked_into();

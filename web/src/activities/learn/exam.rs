@@ -15,7 +15,7 @@ use yew::prelude::*;
 use super::course;
 use crate::operations::lessons;
 use crate::operations::saved_exam::{self, is_running, seconds, unfinished, update, url};
-use crate::page::{Action, Bus, Notice, Screen, ToastAction};
+use crate::page::{Action, Bus, Notice, Screen};
 use crate::platform::dom::confirm;
 use crate::runs::location;
 pub use banner::ExamBanner;
@@ -91,7 +91,7 @@ fn finish(is_task_open: bool, bus: &Bus) {
 }
 
 fn announce_end(bus: &Bus) {
-    bus.act.emit(Action::Toast(ToastAction::Show(Notice::of(t!("web-exam-ended")))));
+    bus.act.emit(Action::toast(Notice::of(t!("web-exam-ended"))));
 }
 
 fn time_left(exam: &Exam) -> String {

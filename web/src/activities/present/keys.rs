@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::notes;
 use super::notes_window::{open_notes, use_notes_window};
 use super::projector::{enter_full_screen, use_wake_lock};
-use crate::page::{Action, Bus, Move, Notice, Page, PresentAction, ToastAction};
+use crate::page::{Action, Bus, Move, Notice, Page, PresentAction};
 use crate::platform::deferred;
 use crate::platform::dom::{found, press};
 use crate::platform::focus::{DIAGRAM, focus, focus_now};
@@ -92,9 +92,7 @@ pub fn Keys(props: &KeysProps) -> Html {
     }
 
     let on_toggle = bus.act.reform(|is_open| Action::Present(PresentAction::NotesWindow(is_open)));
-    let on_blocked = bus
-        .act
-        .reform(|()| Action::Toast(ToastAction::Show(Notice::bad(t!("present-notes-blocked")))));
+    let on_blocked = bus.act.reform(|()| Action::toast(Notice::bad(t!("present-notes-blocked"))));
     let on_key =
         Callback::from(move |event: KeyboardEvent| state.on_key(&event, Focus::NotesWindow, &bus));
     let notes = use_notes_window(on_key, on_blocked);

@@ -10,6 +10,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Document, Element, Window};
 use yew::prelude::*;
 
+use crate::platform::dom;
 use crate::platform::js::property;
 use crate::platform::storage::storage;
 use crate::platform::window_events::use_window_event;
@@ -87,7 +88,7 @@ struct NotesWindow {
 
 impl NotesWindow {
     fn new(window: Window, on_key: Callback<KeyboardEvent>) -> Option<NotesWindow> {
-        let content = web_sys::window()?.document()?.create_element("main").ok()?;
+        let content = dom::document()?.create_element("main").ok()?;
         content.set_class_name("notes-window");
         let on_key =
             Closure::<dyn Fn(KeyboardEvent)>::new(move |event: KeyboardEvent| on_key.emit(event));
@@ -154,7 +155,7 @@ fn fill(window: &Window, content: &Element, on_key: &Function) -> Option<()> {
     body.set_text_content(None);
     document.set_title(t!("present-notes"));
 
-    let page = web_sys::window()?.document()?;
+    let page = dom::document()?;
     let styles = page.query_selector_all("link[rel=stylesheet], head > style").ok()?;
     for style in (0..styles.length()).filter_map(|index| styles.get(index)) {
         let copy: Element = style.clone_node_with_deep(true).ok()?.unchecked_into();

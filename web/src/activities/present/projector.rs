@@ -10,7 +10,7 @@ use js_sys::Function;
 use wasm_bindgen::prelude::{Closure, JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, Notice, ToastAction};
+use crate::page::{Action, Bus, Notice};
 use crate::platform::js::property;
 use crate::platform::window_events::use_window_event;
 
@@ -29,7 +29,7 @@ pub fn enter_full_screen(bus: &Bus) {
     let root = global("document", "documentElement");
     let request = call(&root, "requestFullscreen", &JsValue::UNDEFINED);
     on_settled(&request, "catch", move |_| {
-        act.emit(Action::Toast(ToastAction::Show(Notice::of(t!("present-full-screen-blocked")))));
+        act.emit(Action::toast(Notice::of(t!("present-full-screen-blocked"))));
     });
 }
 

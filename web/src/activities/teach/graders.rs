@@ -13,14 +13,12 @@ use yew::prelude::*;
 
 use super::classes::Grading;
 use crate::operations::job::run_job;
-use crate::worker::handle::WorkerHandle;
+use crate::worker::handle::WorkerSlot;
 
 /// Maximum number of workers. Each has its own memory, with its own copies of the lessons' clusters.
 const WORKERS_MAX: usize = 4;
 /// How long the text has to stay unchanged before the workers read it ahead of time.
 const PREPARE_DELAY_MS: u32 = 20;
-
-type WorkerSlot = Rc<RefCell<Option<WorkerHandle>>>;
 
 /// The grading workers of the Teach page.
 pub(super) struct Graders {

@@ -1,4 +1,4 @@
-//! Turns a chapter into a lecture, and the built-in lecture into a chapter.
+//! Turns a chapter into a lecture.
 
 use std::rc::Rc;
 

@@ -7,6 +7,9 @@ use protocol::{FollowCommand, Mention, Reads};
 
 use super::screen::When;
 
+/// The most lines of output that are joined into one.
+const JOINED_LINES_MAX: usize = 2;
+
 /// The number of output lines per block. Only the last blocks change, so the others render once.
 pub const BLOCK_ROWS: usize = 100;
 /// The maximum number of blocks per command, which bounds long-running watches.
@@ -208,9 +211,6 @@ pub fn one_line(entry: &Entry) -> Option<String> {
     let is_table = lines.len() > 1 && lines[0].contains("  ");
     (lines.len() <= JOINED_LINES_MAX && !is_table).then(|| lines.join(" · "))
 }
-
-/// The most lines of output that are joined into one.
-const JOINED_LINES_MAX: usize = 2;
 
 #[cfg(test)]
 mod tests {

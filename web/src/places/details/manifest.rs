@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::sections::Section;
 use crate::page::{Action, Bus, ShownManifest};
-use crate::widgets::manifest::detached::DetachedManifest;
+use crate::widgets::manifest::DetachedManifest;
 
 /// Properties of [`ManifestSection`].
 #[derive(PartialEq, Properties)]

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::gate::{self, Cleared, clipboard};
 use crate::kit::icon::{self, icon};
 use crate::page::{Action, Bus, StageAction};
-use crate::platform::dom::found;
+use crate::platform::dom::{self, found};
 use crate::platform::focus::focus;
 use crate::runs::location::url;
 
@@ -73,7 +73,7 @@ fn press(bus: &Bus, event: &MouseEvent) -> Option<()> {
         }
         return Some(());
     }
-    let inputs = web_sys::window()?.document()?.query_selector_all(".resilience input").ok()?;
+    let inputs = dom::document()?.query_selector_all(".resilience input").ok()?;
     let field = |at| inputs.get(at).map(JsCast::unchecked_into::<HtmlInputElement>);
     let fields = (0..inputs.length()).filter_map(field).map(|input| (input.name(), input.value()));
     bus.send.emit(Command::Resilience(ResilienceCommand { action, fields: fields.collect() }));

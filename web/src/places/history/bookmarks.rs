@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::gate::{self, clipboard};
 use crate::kit::display::minutes;
 use crate::kit::field::Field;
-use crate::page::{Action, Bus, Notice, PresentAction, Screen, ToastAction, Track};
+use crate::page::{Action, Bus, Notice, PresentAction, Screen, Track};
 use crate::runs::location;
 use crate::runs::presentation::{self, Presentation};
 
@@ -147,7 +147,7 @@ fn use_link_copying(props: &BookmarksMenuProps, bus: &Bus) -> Callback<MouseEven
 }
 
 fn copy_link(fragment: &str, bookmarks: String, bus: &Bus) {
-    let notify = bus.act.reform(|notice| Action::Toast(ToastAction::Show(notice)));
+    let notify = bus.act.reform(Action::toast);
     if fragment.is_empty() {
         return notify.emit(Notice::bad(t!("web-notice-too-long")));
     }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::gate::clipboard::copy;
 use crate::gate::{Cleared, use_gate};
 use crate::kit::svg::svg_url;
-use crate::page::{Action, Bus, Notice, ToastAction};
+use crate::page::{Action, Bus, Notice};
 use crate::runs::location::here;
 use crate::widgets::buttons::CopyButton;
 
@@ -147,7 +147,7 @@ pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
             true => Notice::of(t!("present-embed-copied")),
             false => Notice::bad(t!("present-embed-failed", name = SCENES[scene])),
         };
-        Action::Toast(ToastAction::Show(notice))
+        Action::toast(notice)
     })
 }
 

@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::field::is_apple;
-use crate::page::{Action, Bus, Notice, ToastAction};
+use crate::page::{Action, Bus, Notice};
 use crate::platform::dom::found;
 use crate::platform::window_events::{use_window_capture, use_window_event};
 
@@ -51,7 +51,7 @@ pub fn use_close_guard(bus: &Bus) {
     use_window_event("beforeunload", move |event| {
         if js_sys::Date::now() < armed_until_ms.get() {
             event.prevent_default();
-            act.emit(Action::Toast(ToastAction::Show(Notice::of(t!("web-terminal-ctrl-w")))));
+            act.emit(Action::toast(Notice::of(t!("web-terminal-ctrl-w"))));
         }
     });
 }

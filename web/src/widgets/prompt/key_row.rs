@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::field::simulate;
 use crate::page::use_language;
+use crate::platform::dom;
 
 const PUNCTUATION: [&str; 21] = [
     "-", "/", "|", ":", "=", ".", "'", "\"", "$", "~", "_", "*", ">", "<", "&", "!", "\\", "{",
@@ -60,7 +61,7 @@ fn press(key: &'static str, ctrl_key: bool) {
 
 /// Returns the element with the focus, also inside the editor's shadow DOM.
 fn focused_element() -> Option<Element> {
-    let outer = web_sys::window()?.document()?.active_element()?;
+    let outer = dom::document()?.active_element()?;
     let shadow_root = Reflect::get(&outer, &"shadowRoot".into());
     let inner = shadow_root.and_then(|root| Reflect::get(&root, &"activeElement".into()));
     Some(inner.and_then(JsCast::dyn_into).unwrap_or(outer))

@@ -9,13 +9,14 @@ use web_sys::{Blob, HtmlCanvasElement, HtmlImageElement};
 use crate::gate::Cleared;
 use crate::gate::save::save_blob;
 use crate::kit::svg::svg_url;
+use crate::platform::dom;
 
 /// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 
 /// Returns the diagram as an SVG document in the current theme.
 pub fn picture(scene: &Scene, answer: &Answer) -> Export {
-    let root = web_sys::window().and_then(|w| w.document()).and_then(|d| d.document_element());
+    let root = dom::document().and_then(|d| d.document_element());
     let theme = root.and_then(|root| root.get_attribute("data-theme")).unwrap_or_default();
     let start = format!("<svg data-theme=\"{theme}\" ");
     Export::Rendering {
@@ -27,7 +28,7 @@ pub fn picture(scene: &Scene, answer: &Answer) -> Export {
 /// Downloads the diagram as a PNG file once the browser has rasterized it. Errors come from the
 /// DOM.
 pub fn save_png(name: &str, svg: &Cleared) -> Result<(), JsValue> {
-    let document = web_sys::window().and_then(|window| window.document()).ok_or("no document")?;
+    let document = dom::document().ok_or("no document")?;
     let image = HtmlImageElement::new()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
     let (name, drawn) = (format!("{name}.png"), image.clone());

@@ -7,7 +7,7 @@ use i18n::t;
 use protocol::{Futures, Requests};
 use yew::prelude::*;
 
-use crate::page::Bus;
+use crate::page::use_language;
 
 /// The chart has between this many rows and [`ROWS_MAX`], and keeps its shape by adding columns.
 const ROWS_MIN: u64 = 3;
@@ -54,8 +54,7 @@ pub struct TallyProps {
 /// Renders the counts and the chart.
 #[component]
 pub fn Tally(TallyProps { requests, seconds, scale }: &TallyProps) -> Html {
-    // Renders again when the language changes.
-    use_context::<Bus>();
+    use_language();
     if requests.all == 0 {
         return html! { <div class="tally"><p class="quiet">{ t!("futures-no-requests") }</p></div> };
     }
