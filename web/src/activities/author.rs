@@ -17,7 +17,7 @@ use crate::page::{AuthorState, Bus};
 use crate::platform::focus::focus;
 use crate::platform::menus;
 pub use drafts::{MyLessons, open};
-use form::Form;
+use form::StepForm;
 pub use header::header;
 use outline::Outline;
 pub use validation::LinkValidation;
@@ -46,7 +46,7 @@ pub fn Author(AuthorProps { state }: &AuthorProps) -> Html {
         }
     });
 
-    let form = Form { draft, bus: &bus };
+    let form = StepForm { draft, bus: &bus };
     let position = match draft.selected {
         Some(index) => {
             t!("web-lesson-position", number = index + 1, count = draft.outline.len() - 1)
@@ -90,7 +90,7 @@ pub fn recording_mark(state: &AuthorState, bus: &Bus) -> Html {
     html! { <span class="recording">{ label }{ button(t!("web-author-stop"), send(bus, AuthorCommand::Stop)) }</span> }
 }
 
-fn step_menu(index: usize, form: Form<'_>) -> Html {
+fn step_menu(index: usize, form: StepForm<'_>) -> Html {
     let mut entries = vec![
         (t!("web-author-add-step"), send(form.bus, AuthorCommand::AddStep)),
         (t!("web-author-add-image"), image::choose(form)),

@@ -63,7 +63,8 @@ pub fn Learn(props: &LearnProps) -> Html {
     let again = use_force_update();
     let turn = Callback::from(move |()| again.force_update());
     // A run that is only being viewed can't be submitted or reported to an LMS.
-    let class = protocol::ClassLink::parse(&props.address.run).filter(|_| !props.is_viewing);
+    let class =
+        if props.is_viewing { None } else { protocol::ClassLink::parse(&props.address.run) };
     match (&props.lesson, class) {
         (None, Some(link)) if assignment::has_overview(&link) => html! {
             // The overview sends commands, which need a running worker.
@@ -116,9 +117,10 @@ fn next_lesson(props: &LearnProps, current: &LessonCard) -> Option<LessonCard> {
 
 /// Returns the title of the group that lists a lesson. Empty for a lesson that isn't built in.
 pub fn track_title(card: &LessonCard) -> String {
-    match card.incident {
-        true => t!("web-course-tab-incidents").into(),
-        false => t!("web-course-track", track = &card.track),
+    if card.incident {
+        t!("web-course-tab-incidents").into()
+    } else {
+        t!("web-course-track", track = &card.track)
     }
 }
 

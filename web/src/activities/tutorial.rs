@@ -37,7 +37,7 @@ pub struct TutorialProps {
 }
 
 /// A chapter and the anchor of one of its headings, which is empty for the top.
-type Place = (String, String);
+type ChapterLink = (String, String);
 
 /// Renders the panel.
 #[component]
@@ -56,7 +56,7 @@ pub fn Tutorial(props: &TutorialProps) -> Html {
     let onnavigate = {
         let (send, is_menu_open) = (bus.send.clone(), is_menu_open.setter());
         let (current, has_check) = (text.path.clone(), check.is_some());
-        Callback::from(move |place: Place| {
+        Callback::from(move |place: ChapterLink| {
             if has_check {
                 send.emit(Command::Tutorial(TutorialCommand::CloseCheck));
             }
@@ -143,7 +143,7 @@ pub fn send(bus: &Bus, command: TutorialCommand) -> Callback<MouseEvent> {
 fn navigation(
     state: &TutorialState,
     index: Option<usize>,
-    onnavigate: &Callback<Place>,
+    onnavigate: &Callback<ChapterLink>,
     bus: &Bus,
 ) -> Html {
     let contents = &*state.contents;

@@ -86,7 +86,9 @@ pub fn Announce(props: &AnnounceProps) -> Html {
             let announcements = announcements.clone();
             now.timer = Some(Timeout::new(pause as u32, move || {
                 let next = announcements.borrow_mut().next();
-                next.into_iter().for_each(|lines| spoken_lines.set(lines));
+                if let Some(lines) = next {
+                    spoken_lines.set(lines);
+                }
             }));
         });
     }

@@ -68,14 +68,8 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             }
         });
     }
-    let onclose = {
-        let act = bus.act.clone();
-        Callback::from(move |_: Event| act.emit(Action::Dialog(DialogAction::Close)))
-    };
-    let close = {
-        let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| act.emit(Action::Dialog(DialogAction::Close)))
-    };
+    let onclose = bus.act.reform(|_: Event| Action::Dialog(DialogAction::Close));
+    let close = bus.act.reform(|_: MouseEvent| Action::Dialog(DialogAction::Close));
     let (title, body) = match props.dialog {
         None => ("", Html::default()),
         Some(Dialog::Share) => {

@@ -15,7 +15,7 @@ use crate::runs::saved_runs;
 /// How often the output of a command that is still running is saved.
 const RUNNING_MS: u32 = 1_000;
 
-/// Keeps the run's annotations and the page's [`SavingState`] current.
+/// Keeps the run's annotations and the page's [`SavingState`](crate::runs::saving_state::SavingState) current.
 #[hook]
 pub fn use_saving(page: &Page, bus: &Bus) {
     let sender = use_mut_ref(Sender::default);

@@ -8,7 +8,7 @@ use crate::page::{Arrangement, Bus, Column, Page, Tab};
 use crate::places::browser::{self, Browser};
 use crate::places::details::{Details, DetailsProps};
 use crate::places::files::Editor;
-use crate::places::history::{History, HistoryTab};
+use crate::places::history::{HistoryTab, HistoryTabProps};
 use crate::places::terminal::question::QuestionCard;
 use crate::places::terminal::{self, Terminal};
 use crate::platform::deferred;
@@ -114,6 +114,6 @@ fn details(page: &Page) -> Html {
 }
 
 fn history(page: &Page) -> Html {
-    let Some(history) = History::of(page) else { return Html::default() };
+    let Some(history) = HistoryTabProps::of(page) else { return Html::default() };
     deferred::panel(|| html! { <HistoryTab ..history /> })
 }

@@ -34,7 +34,11 @@ pub fn use_unanswered_commands(page: &Page, bus: &Bus) {
         has_restored: run_number.is_some(),
     }));
 
-    use_window_event("pagehide", move |_| latest.borrow().iter().for_each(store));
+    use_window_event("pagehide", move |_| {
+        if let Some(record) = &*latest.borrow() {
+            store(record);
+        }
+    });
 
     let act = bus.act.clone();
     use_effect_with((run_number, is_saved), move |_| {

@@ -27,7 +27,7 @@ pub fn ReplayButton(props: &ReplayButtonProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let Replay { done, is_running, start } = use_replay(props, &bus);
     let first = props.steps[0].at;
-    let step = props.steps[..done].last().filter(|_| is_running);
+    let step = if is_running { props.steps[..done].last() } else { None };
 
     html! {
         <>

@@ -86,9 +86,10 @@ pub fn link_contents(contents: &LinkContents) -> Html {
     }
 
     let credentials_label = t!("web-share-credentials", count = credentials.len());
-    let files_label = match credentials.is_empty() {
-        true => t!("web-share-files", count = files.len()),
-        false => t!("web-share-other-files", count = files.len()),
+    let files_label = if credentials.is_empty() {
+        t!("web-share-files", count = files.len())
+    } else {
+        t!("web-share-other-files", count = files.len())
     };
     html! {
         <section class="link-contents" aria-label={t!("web-share-contents")}>

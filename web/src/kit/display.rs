@@ -127,9 +127,10 @@ pub fn kind_and_name(item: &Item) -> String {
             | Kind::Kubelet
             | Kind::KubeProxy
     );
-    match is_component || name.eq_ignore_ascii_case(kind(item)) {
-        true => name.clone(),
-        false => format!("{} {name}", kind(item)),
+    if is_component || name.eq_ignore_ascii_case(kind(item)) {
+        name.clone()
+    } else {
+        format!("{} {name}", kind(item))
     }
 }
 

@@ -44,7 +44,7 @@ impl Page {
 
     /// Returns the draft, if it's what the Learn panel shows.
     pub fn shown_author(&self) -> Option<&AuthorState> {
-        self.activity.author().filter(|_| self.screen() == Screen::Learn)
+        if self.screen() == Screen::Learn { self.activity.author() } else { None }
     }
 
     pub(super) fn author_changed(&mut self, message: AuthorMessage) {
@@ -59,7 +59,7 @@ impl Page {
         };
 
         let previous = previous.unwrap_or_default();
-        let errors = previous.errors.filter(|_| previous.draft.yaml == draft.yaml);
+        let errors = if previous.draft.yaml == draft.yaml { previous.errors } else { None };
         self.enter(Activity::Authoring(AuthorState { draft: draft.clone(), errors }));
 
         // Recording can replace the cluster, which resets the diagram's focus.

@@ -21,7 +21,10 @@ pub struct LearnState {
 impl Page {
     /// Returns the name of the file in the editor, if that is on screen.
     pub fn editor_file(&self) -> Option<AttrValue> {
-        let file = self.editor.files.file.as_ref().filter(|_| self.shows(Tab::Files))?;
+        if !self.shows(Tab::Files) {
+            return None;
+        }
+        let file = self.editor.files.file.as_ref()?;
         Some(file.path.clone().into())
     }
 

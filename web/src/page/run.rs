@@ -79,7 +79,9 @@ impl Page {
             Rc::make_mut(&mut self.terminal).clear_all();
         }
         self.simulator.phase = Phase::Running;
-        if let Some(id) = self.opening.left.take().filter(|_| scene.is_none()) {
+        if let Some(id) = self.opening.left.take()
+            && scene.is_none()
+        {
             self.toasts.show(saving::notice_of_left_run(&self.saving, id));
         }
 

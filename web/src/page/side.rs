@@ -155,7 +155,9 @@ impl Page {
         });
         // The map's focus is its namespace filter.
         let is_free = self.run.side.selected.is_none() && view != View::Application;
-        self.run.stage.focus.extend(keys.next().filter(|_| is_free).map(|key| (view, key.clone())));
+        if is_free && let Some(key) = keys.next() {
+            self.run.stage.focus.insert(view, key.clone());
+        }
     }
 
     /// Shows the diagram's worst problem, or that of the subject if it has one.

@@ -140,9 +140,10 @@ impl StageState {
         for view in &frame.views {
             self.awaited.take_if(|awaited| *awaited == view.view);
             let board = Rc::make_mut(self.boards.entry(view.view).or_default());
-            match self.carried.remove(&view.view) {
-                true => board.apply_in_place(view),
-                false => board.apply(view),
+            if self.carried.remove(&view.view) {
+                board.apply_in_place(view)
+            } else {
+                board.apply(view)
             }
         }
     }
@@ -193,7 +194,7 @@ impl Page {
     /// would choose its own.
     fn shared_focus(&self, view: View) -> Option<Key> {
         let is_shared = self.run.time.is_split() && view == self.view && !view.is_inside();
-        self.run.stage.boards.get(&view).filter(|_| is_shared)?.focus.clone()
+        if is_shared { self.run.stage.boards.get(&view)?.focus.clone() } else { None }
     }
 
     pub(super) fn apply_stage(&mut self, action: StageAction) {

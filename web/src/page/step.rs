@@ -24,7 +24,7 @@ impl Page {
         }
 
         // Reset step starts a new run at the same step, which then opens again.
-        let previous = previous.filter(|_| self.layout.has_opened_step);
+        let previous = if self.layout.has_opened_step { previous } else { None };
         let is_same_step = previous.as_ref().is_some_and(|previous| {
             previous.card.name == lesson.card.name && previous.at == lesson.at
         });
@@ -39,7 +39,7 @@ impl Page {
 
         let is_same_view =
             is_same_step && previous.is_some_and(|previous| previous.show == lesson.show);
-        if let Some(show) = lesson.show.clone().filter(|_| !is_same_view) {
+        if !is_same_view && let Some(show) = lesson.show.clone() {
             self.show_step(show);
         }
     }

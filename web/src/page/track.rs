@@ -116,7 +116,9 @@ impl Track {
     /// Updates the branches. A new branch inherits its parent's events up to the fork.
     pub fn set(&mut self, runs: u32, all: Vec<Branch>) {
         for branch in &all {
-            if let Some((of, at)) = branch.from.filter(|_| !self.lines.contains_key(&branch.id)) {
+            if !self.lines.contains_key(&branch.id)
+                && let Some((of, at)) = branch.from
+            {
                 let shared = self.lines(of).filter(|line| line.at <= at).cloned().collect();
                 self.lines.insert(branch.id, shared);
             }

@@ -81,7 +81,8 @@ impl Page {
     /// Returns the scene that takes the place of the student's diagram and terminal.
     pub fn tutorial_scene(&self) -> Option<usize> {
         let tutorial = self.shown_tutorial().filter(|tutorial| tutorial.check.is_none())?;
-        tutorial.scene_of(tutorial.section().filter(|_| self.shows(Tab::Diagram))?)
+        let section = tutorial.section()?;
+        if self.shows(Tab::Diagram) { tutorial.scene_of(section) } else { None }
     }
 
     pub(super) fn apply_tutorial(&mut self, action: TutorialAction) {
@@ -110,7 +111,7 @@ impl Page {
 
     /// Returns the tutorial, if it's what the Learn panel shows.
     pub fn shown_tutorial(&self) -> Option<&TutorialState> {
-        self.activity.tutorial().filter(|_| self.screen() == Screen::Learn)
+        if self.screen() == Screen::Learn { self.activity.tutorial() } else { None }
     }
 
     pub(super) fn tutorial_changed(&mut self, message: TutorialMessage) {

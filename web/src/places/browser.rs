@@ -61,7 +61,7 @@ pub struct BrowserProps {
 
 /// What the user has chosen to see above the list.
 #[derive(Clone, Copy, PartialEq)]
-enum Shown {
+enum UpperPane {
     /// The page, or without one, the path of the newest request.
     Default,
     Page,
@@ -88,12 +88,12 @@ pub fn Browser(props: &BrowserProps) -> Html {
     let page = props.state.page.as_ref();
 
     // The newer of a selection and an opened address decides whether the list is limited.
-    let shown = use_state_eq(|| Shown::Default);
+    let shown = use_state_eq(|| UpperPane::Default);
     let is_limited = use_state_eq(|| true);
     {
         let (shown, is_limited) = (shown.setter(), is_limited.setter());
         use_effect_with(page.map(|page| page.navigations), move |_| {
-            shown.set(Shown::Default);
+            shown.set(UpperPane::Default);
             is_limited.set(false);
         });
     }
@@ -102,22 +102,26 @@ pub fn Browser(props: &BrowserProps) -> Html {
         use_effect_with(props.subject.clone(), move |_| is_limited.set(true));
     }
 
-    let limit = props.subject.as_ref().filter(|_| *is_limited);
+    let limit = if *is_limited { props.subject.as_ref() } else { None };
     let listed = props.traces.iter().filter(|trace| is_listed(trace, limit, props.rewound_to));
     let traces: Vec<_> = listed.cloned().collect();
     let selected = match *shown {
-        Shown::Request(id) => traces.iter().find(|trace| trace.id == id).cloned(),
-        Shown::Default if page.is_none() => traces.first().cloned(),
-        Shown::Default | Shown::Page => None,
+        UpperPane::Request(id) => traces.iter().find(|trace| trace.id == id).cloned(),
+        UpperPane::Default if page.is_none() => traces.first().cloned(),
+        UpperPane::Default | UpperPane::Page => None,
     };
     let selected_id = selected.as_ref().map(|trace| trace.id);
 
-    let show = Callback::from(move |next: Shown| shown.set(next));
-    let onselect = show
-        .reform(move |id| if Some(id) == selected_id { Shown::Page } else { Shown::Request(id) });
+    let show = Callback::from(move |next: UpperPane| shown.set(next));
+    let onselect =
+        show.reform(
+            move |id| {
+                if Some(id) == selected_id { UpperPane::Page } else { UpperPane::Request(id) }
+            },
+        );
     let onclose = show.reform(|()| {
         focus_now(".traces [aria-pressed=true]");
-        Shown::Page
+        UpperPane::Page
     });
     let checked = *is_limited;
     let onchange = move |_: Event| is_limited.set(!checked);
@@ -195,7 +199,9 @@ fn AddressBar(props: &AddressBarProps) -> Html {
     let enter = {
         let (bus, address) = (bus.clone(), address.clone());
         Callback::from(move |()| {
-            address.cast::<HtmlInputElement>().iter().for_each(|input| bus.browse(&input.value()));
+            if let Some(input) = address.cast::<HtmlInputElement>() {
+                bus.browse(&input.value());
+            }
         })
     };
     let onchange = {

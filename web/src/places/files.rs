@@ -112,7 +112,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                         { for lines.iter().map(|line| result_item(line, &bus)) }
                     </ul>
                 </div>
-                if let Some(number) = props.change.filter(|_| !lines.is_empty()) {
+                if !lines.is_empty() && let Some(number) = props.change {
                     <Follow what={FollowCommand::Change(Some(number))} />
                 }
             </div>

@@ -87,7 +87,7 @@ const STEPS_MAX: usize = 200;
 
 /// Properties of [`HistoryTab`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct History {
+pub struct HistoryTabProps {
     track: Rc<Track>,
     presentation: Rc<Presentation>,
     /// The branch being viewed.
@@ -96,10 +96,10 @@ pub struct History {
     past: Option<Micros>,
 }
 
-impl History {
+impl HistoryTabProps {
     /// Returns the tab's content if the tab is open.
-    pub fn of(page: &Page) -> Option<History> {
-        page.shows(Tab::History).then(|| History {
+    pub fn of(page: &Page) -> Option<HistoryTabProps> {
+        page.shows(Tab::History).then(|| HistoryTabProps {
             track: page.run.time.track.clone(),
             presentation: page.present.presentation.clone(),
             branch: page.shown().0,
@@ -110,7 +110,7 @@ impl History {
 
 /// Renders the run's branches, its bookmarks and the displayed branch's actions, newest first.
 #[component]
-pub fn HistoryTab(History { track, presentation, branch, past }: &History) -> Html {
+pub fn HistoryTab(HistoryTabProps { track, presentation, branch, past }: &HistoryTabProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let steps: Vec<_> =
         track.branch(*branch).into_iter().flat_map(|it| &it.milestones).rev().collect();

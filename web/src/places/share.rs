@@ -59,7 +59,7 @@ pub fn ShareForm(props: &ShareProps) -> Html {
                     <input type="text" maxlength="400" autocomplete="off" disabled={from_start}
                         placeholder={t!("web-share-question-example")} oninput={store_in(&question)} />
                 </label>
-                if let Some(item) = props.about.as_ref().filter(|_| !from_start) {
+                if !from_start && let Some(item) = props.about.as_ref() {
                     <p class="note quiet">{ t!("web-share-about", subject = kind_and_name(item)) }</p>
                 }
             </Link>
@@ -134,7 +134,7 @@ fn Link(props: &LinkProps) -> Html {
         share.fragment.as_deref().map(|fragment| Export::Link(fragment.into()))
     };
     let gate = use_gate(&bus.send, export);
-    let link = gate.cleared.as_ref().filter(|_| is_current && !is_too_long).map(url);
+    let link = if is_current && !is_too_long { gate.cleared.as_ref().map(url) } else { None };
 
     // The previous link stays on screen while the user types, but is never copied.
     let shown = use_mut_ref(|| None::<Cleared>);
@@ -147,7 +147,7 @@ fn Link(props: &LinkProps) -> Html {
     let copied = use_state_eq(|| None::<Cleared>);
     let (set_awaits, set_copied) = (awaits_copy.setter(), copied.setter());
     use_effect_with((link.clone(), *awaits_copy), move |(link, awaits_copy)| {
-        if let Some(link) = link.as_ref().filter(|_| *awaits_copy) {
+        if *awaits_copy && let Some(link) = link.as_ref() {
             set_copied.set(copy(link).then(|| link.clone()));
             set_awaits.set(false);
         }

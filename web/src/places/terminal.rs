@@ -136,7 +136,9 @@ fn Shell(props: &ShellProps) -> Html {
     {
         let (scroll, follows) = (scroll.clone(), follows.clone());
         use_effect_with((tab.clone(), *size), move |_| {
-            if let Some(element) = scroll.cast::<Element>().filter(|_| *follows.borrow()) {
+            if *follows.borrow()
+                && let Some(element) = scroll.cast::<Element>()
+            {
                 element.set_scroll_top(element.scroll_height());
             }
         });
@@ -185,9 +187,10 @@ fn Shell(props: &ShellProps) -> Html {
     let onclick = Callback::from(move |event| {
         onclick.emit(event);
     });
-    let (field, output) = match is_open {
-        true => ("command", t!("web-terminal-output").to_owned()),
-        false => ("other-command", t!("web-terminal-output-of", number = tab.number)),
+    let (field, output) = if is_open {
+        ("command", t!("web-terminal-output").to_owned())
+    } else {
+        ("other-command", t!("web-terminal-output-of", number = tab.number))
     };
 
     // A program's prompt moves from its output to the input row.

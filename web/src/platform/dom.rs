@@ -18,7 +18,9 @@ pub fn found(selector: &str) -> Option<HtmlElement> {
 
 /// Clicks the first element that matches `selector`.
 pub fn press(selector: &str) {
-    found(selector).iter().for_each(HtmlElement::click);
+    if let Some(element) = found(selector) {
+        element.click();
+    }
 }
 
 /// Tracks an element's size, and keeps the last one while the element is gone. Change `is_replaced`

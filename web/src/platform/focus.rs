@@ -20,7 +20,7 @@ const RETRY_MS: u32 = 25;
 
 thread_local! {
     /// The latest request, until it ends.
-    static PENDING: RefCell<Option<Request>> = const { RefCell::new(None) };
+    static PENDING: RefCell<Option<FocusRequest>> = const { RefCell::new(None) };
 }
 
 /// Focuses the first element that matches `selector`, after pending renders have finished. The
@@ -29,7 +29,7 @@ pub fn focus(selector: &'static str) {
     let _timer = Timeout::new(0, || attempt(RETRIES));
     let origin = active_element();
     let is_from_dialog = origin.as_ref().is_some_and(|it| it.matches("dialog *").unwrap_or(false));
-    PENDING.set(Some(Request { selector, origin, is_from_dialog, _timer }));
+    PENDING.set(Some(FocusRequest { selector, origin, is_from_dialog, _timer }));
 }
 
 /// Returns the selector of the element that the focus is on its way to.
@@ -41,7 +41,7 @@ pub fn awaited_focus() -> Option<&'static str> {
     })
 }
 
-struct Request {
+struct FocusRequest {
     selector: &'static str,
     /// The element that had the focus when the request was made.
     origin: Option<Element>,
@@ -51,7 +51,7 @@ struct Request {
     _timer: Timeout,
 }
 
-impl Request {
+impl FocusRequest {
     fn is_overtaken(&self) -> bool {
         // The browser also moves the focus: to the body when its element disappears, and back to
         // the opener when a dialog closes.
@@ -70,7 +70,7 @@ fn attempt(retries: u32) {
     let retries = if deferred::is_loaded() { retries - 1 } else { retries };
     let _timer = Timeout::new(RETRY_MS, move || attempt(retries));
     PENDING.with_borrow_mut(|pending| {
-        pending.get_or_insert(Request { _timer, ..request });
+        pending.get_or_insert(FocusRequest { _timer, ..request });
     });
 }
 

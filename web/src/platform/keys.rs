@@ -9,7 +9,7 @@ use crate::platform::storage;
 
 /// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Move {
+pub enum Direction {
     /// The left arrow.
     Left,
     /// The right arrow.
@@ -47,7 +47,7 @@ impl Playback {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
     /// Selects the neighboring item.
-    Go(Move),
+    Go(Direction),
     /// Selects the parent item.
     Owner,
     /// Selects the first child item.
@@ -137,10 +137,10 @@ pub fn set_enabled(on: bool) {
 
 fn parse_key(key: &str) -> Option<Shortcut> {
     Some(match key {
-        "ArrowLeft" => Shortcut::Go(Move::Left),
-        "ArrowRight" => Shortcut::Go(Move::Right),
-        "ArrowUp" => Shortcut::Go(Move::Up),
-        "ArrowDown" => Shortcut::Go(Move::Down),
+        "ArrowLeft" => Shortcut::Go(Direction::Left),
+        "ArrowRight" => Shortcut::Go(Direction::Right),
+        "ArrowUp" => Shortcut::Go(Direction::Up),
+        "ArrowDown" => Shortcut::Go(Direction::Down),
         "o" => Shortcut::Owner,
         "i" => Shortcut::Child,
         "Enter" => Shortcut::Inspect,

@@ -45,7 +45,10 @@ fn prefixed(name: &str) -> String {
 
 /// Returns `None` in an embedded figure, which must not share state with the full application.
 pub fn storage(is_tab: bool) -> Option<Storage> {
-    let window = web_sys::window().filter(|_| !query::is_figure())?;
+    if query::is_figure() {
+        return None;
+    }
+    let window = web_sys::window()?;
     if is_tab { window.session_storage() } else { window.local_storage() }.ok().flatten()
 }
 

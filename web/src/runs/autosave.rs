@@ -30,13 +30,13 @@ const DELAY_MS: u32 = 400;
 /// Saves the current run whenever the user changes it.
 #[derive(Clone)]
 pub struct Autosave {
-    state: Rc<RefCell<State>>,
+    state: Rc<RefCell<AutosaveState>>,
     /// Asks the worker to serialize the run.
     request: Callback<()>,
 }
 
 #[derive(Default)]
-struct State {
+struct AutosaveState {
     /// The runs that the worker was asked to boot and hasn't answered for, oldest first.
     booting: VecDeque<NextRun>,
     /// The run that the last lesson or editor command starts, if that command succeeds.
@@ -49,7 +49,7 @@ struct State {
     /// Whether the user has changed the run since the worker was last asked for it.
     has_later_change: bool,
     /// The other user's cluster that is being viewed. Saving is suspended meanwhile.
-    visit: Option<Visit>,
+    visit: Option<VisitedWorker>,
     /// The step of the lecture that the worker plays, whose changes are meant to be discarded.
     scene: Option<SceneAddress>,
     has_crashed: bool,
@@ -60,7 +60,7 @@ struct State {
 
 /// What is known about the worker of another user's cluster.
 #[derive(Clone, Copy, Default)]
-struct Visit {
+struct VisitedWorker {
     /// The step of the lecture that it plays.
     scene: Option<SceneAddress>,
 }
@@ -76,15 +76,17 @@ impl Autosave {
         if !self.is_suspended() {
             // Recovery from a crash continues the same run.
             let booting = (!matches!(start, Start::Report(_))).then(|| next_run(start));
-            self.state
-                .replace(State { booting: booting.into_iter().collect(), ..State::default() });
+            self.state.replace(AutosaveState {
+                booting: booting.into_iter().collect(),
+                ..AutosaveState::default()
+            });
         }
     }
 
     /// Saves the run, then suspends saving while another user's cluster is viewed.
     pub fn suspend(&self) {
         self.save_now();
-        self.state.borrow_mut().visit = Some(Visit::default());
+        self.state.borrow_mut().visit = Some(VisitedWorker::default());
     }
 
     /// Resumes saving after returning to the user's own cluster.
@@ -284,10 +286,12 @@ impl Autosave {
         let state = self.state.borrow();
         match (state.visit, state.scene) {
             // A deck sends its own scenes to the new worker, and then asks for the stage again.
-            (Some(Visit { scene: Some(scene) }), _) if scene.scene >= protocol::FIRST_OWN_SCENE => {
+            (Some(VisitedWorker { scene: Some(scene) }), _)
+                if scene.scene >= protocol::FIRST_OWN_SCENE =>
+            {
                 Start::Share(SceneAddress::default().to_string())
             }
-            (Some(Visit { scene: Some(scene) }), _) => Start::Share(scene.to_string()),
+            (Some(VisitedWorker { scene: Some(scene) }), _) => Start::Share(scene.to_string()),
             (None, Some(_)) => saved_run().map_or_else(start_from_url, Start::Share),
             _ => {
                 drop(state);
@@ -319,7 +323,7 @@ impl Autosave {
 
         next.choose_address(is_latest);
         let previous = call("activate", &[next.key.as_str().into(), next.is_resumed.into()]);
-        let previous = previous.filter(|_| had_run);
+        let previous = if had_run { previous } else { None };
         let previous_key = previous.as_ref().map(|run| run.text("key"));
         if previous_key.as_ref() == Some(&next.key)
             && !next.is_resumed
@@ -334,7 +338,7 @@ impl Autosave {
         // Never offer to restore a different student's run.
         let is_other_student = previous_key
             .is_some_and(|key| key != next.key && fragment_of(&key) == fragment_of(&next.key));
-        previous.filter(|_| !is_other_student).map(|run| run.text("id"))
+        if is_other_student { None } else { previous.map(|run| run.text("id")) }
     }
 
     /// Stores the next cluster as a new run, so that the user can return to the current one.

@@ -120,7 +120,11 @@ pub fn current_run() -> Option<String> {
 /// If the URL names a file to download, returns its address and changes the fragment to `instead`
 /// until the file has opened.
 pub fn take_address(instead: &str) -> Option<String> {
-    let address = hash().strip_prefix(FROM).filter(|_| !is_figure())?.to_owned();
+    let address = hash().strip_prefix(FROM)?.to_owned();
+    if is_figure() {
+        return None;
+    }
+
     location::replace(&Address::of_run(instead));
     Some(address)
 }

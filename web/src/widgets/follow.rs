@@ -80,9 +80,10 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let go = |command: FollowCommand| bus.send.reform(move |_| Command::Follow(command));
     let FollowState { title, stops, at } = &*props.story;
     let is_last = *at as usize + 1 == stops.len();
-    let (next_label, next) = match is_last {
-        true => (t!("web-follow-resume"), FollowCommand::End),
-        false => (t!("web-next"), FollowCommand::Go(at + 1)),
+    let (next_label, next) = if is_last {
+        (t!("web-follow-resume"), FollowCommand::End)
+    } else {
+        (t!("web-next"), FollowCommand::Go(at + 1))
     };
 
     html! {
@@ -140,7 +141,9 @@ pub fn handle_remote_key(event: &KeyboardEvent) -> bool {
     }
     let Some(document) = dom::document() else { return false };
     let button = buttons.iter().find_map(|id| document.get_element_by_id(id));
-    let button = button.and_then(|element| element.dyn_into::<HtmlElement>().ok());
-    button.iter().for_each(HtmlElement::click);
-    button.is_some()
+    let Some(button) = button.and_then(|element| element.dyn_into::<HtmlElement>().ok()) else {
+        return false;
+    };
+    button.click();
+    true
 }

@@ -36,7 +36,7 @@ use crate::platform::focus::DETAILS;
 use detached::AnnounceDiagram;
 pub use detached::DetachedManifest;
 use document::Document;
-use highlights::{Highlights, NAME, Origin, Shape};
+use highlights::{FieldShape, Highlights, NAME, Origin};
 use pointing::use_pointing;
 use scrolling::{Diff, LINKED};
 
@@ -262,8 +262,8 @@ fn use_editor_cursor(manifest: &Manifest, is_editing: bool) {
 }
 
 /// Returns the shapes that show a field, in pixels of the canvas. An object's figure stands for its name.
-fn shapes(scene: &Scene, zoom: f64) -> Vec<Shape> {
-    let shape = |field: Field, area: Area, radius: f64| Shape {
+fn shapes(scene: &Scene, zoom: f64) -> Vec<FieldShape> {
+    let shape = |field: Field, area: Area, radius: f64| FieldShape {
         field,
         area: to_pixels(area, zoom),
         radius: radius * zoom,
@@ -305,7 +305,7 @@ fn reveal(container: &str, selector: &str, margin: f64) {
 }
 
 fn rings(highlights: &Highlights<'_>) -> Html {
-    let ring = |shape: &Shape, class: Classes| {
+    let ring = |shape: &FieldShape, class: Classes| {
         let style = format!("{}; border-radius: {:.0}px", position(shape.area), shape.radius);
         html! { <div class={classes!("field-ring", class)} {style} /> }
     };

@@ -150,9 +150,10 @@ pub fn image(description: &str, address: &str) -> Html {
 
     let label =
         t!("web-tutorial-image", name = if description.is_empty() { address } else { description });
-    match is_web_url(address) {
-        true => external_link(address, html! { label }),
-        false => html! { <span class="quiet">{ label }</span> },
+    if is_web_url(address) {
+        external_link(address, html! { label })
+    } else {
+        html! { <span class="quiet">{ label }</span> }
     }
 }
 

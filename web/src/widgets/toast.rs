@@ -30,7 +30,7 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
             { for page.toasts.warnings.iter().map(warning) }
             if let Some(notice) = &page.toasts.notice {
                 { toast(notice, Some(ToastAction::Dismiss), bus) }
-            } else if let Some(progress) = page.run.time.progress.as_ref().filter(|_| page.activity.scene().is_none()) {
+            } else if page.activity.scene().is_none() && let Some(progress) = page.run.time.progress.as_ref() {
                 // This is no live region, because it changes too often.
                 <div class="toast">
                     <span>{ &progress.text }</span><progress aria-label={progress.text.clone()} value={format!("{:.2}", progress.done)}></progress>

@@ -32,9 +32,9 @@ const IDLE_FAST_MS: f64 = 85.0;
 
 /// Decides when to ask the worker for the next frame.
 #[derive(Clone)]
-pub struct FramePacer(Rc<State>);
+pub struct FramePacer(Rc<PacerState>);
 
-struct State {
+struct PacerState {
     /// Acknowledges a frame, which allows the worker to send the next one.
     acknowledge: Box<dyn Fn(u32)>,
     /// The frame that was drawn but not yet acknowledged, and the timer that will acknowledge it.
@@ -51,7 +51,7 @@ impl FramePacer {
     pub fn new(acknowledge: impl Fn(u32) + 'static) -> FramePacer {
         let acknowledge = Box::new(acknowledge);
         let (took, typed) = (Cell::new(0.0), Cell::new(f64::NEG_INFINITY));
-        FramePacer(Rc::new(State {
+        FramePacer(Rc::new(PacerState {
             acknowledge,
             waiting: RefCell::default(),
             took,

@@ -47,7 +47,9 @@ impl Suspension {
     fn route(&self, message: Message) -> Option<Message> {
         // Autosave messages are never buffered.
         let keeps = matches!(message, Message::Time(TimeMessage::Kept { .. }));
-        if let Some(buffered) = self.buffered.borrow_mut().as_mut().filter(|_| !keeps) {
+        if let Some(buffered) = self.buffered.borrow_mut().as_mut()
+            && !keeps
+        {
             buffered.push(message);
             return None;
         }
@@ -87,10 +89,9 @@ impl WorkerHandle {
                             post(&worker, &command);
                         }
                     }
-                    suspension
-                        .route(message)
-                        .into_iter()
-                        .for_each(|message| on_message.emit(message));
+                    if let Some(message) = suspension.route(message) {
+                        on_message.emit(message);
+                    }
                 }
                 Some(Err(error)) => {
                     on_error.emit(t!("web-worker-bad-message", error));

@@ -9,9 +9,9 @@ use crate::worker::handle::WorkerSlot;
 
 /// A worker that lives until it has answered one command, or is canceled.
 #[derive(Clone, Default)]
-pub struct Job(WorkerSlot);
+pub struct BackgroundJob(WorkerSlot);
 
-impl Job {
+impl BackgroundJob {
     /// Starts the worker. `ondone` gets its answer, or the reason why there is none.
     pub fn start(&self, command: AuthorCommand, ondone: Callback<Result<AuthorMessage, String>>) {
         let onmessage = move |message| {

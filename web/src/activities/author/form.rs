@@ -13,12 +13,12 @@ const ROWS_MAX: usize = 16;
 
 /// Creates the controls of the selected step.
 #[derive(Clone, Copy)]
-pub struct Form<'a> {
+pub struct StepForm<'a> {
     pub draft: &'a DraftView,
     pub bus: &'a Bus,
 }
 
-impl Form<'_> {
+impl StepForm<'_> {
     /// Returns a click handler that changes the step.
     pub fn edit(self, edit: DraftEdit) -> Callback<MouseEvent> {
         super::send(self.bus, AuthorCommand::Edit(self.draft.selected, edit))
@@ -85,7 +85,7 @@ fn Input(props: &InputProps) -> Html {
         let is_new = props.value.is_empty()
             && matches!(field, Hint(_) | DraftField::Question | DraftField::Option(2..));
         use_effect_with((), move |()| {
-            if let Some(input) = node.cast::<HtmlTextAreaElement>().filter(|_| is_new) {
+            if is_new && let Some(input) = node.cast::<HtmlTextAreaElement>() {
                 // Focusing an attached element can't fail.
                 let _ = input.focus();
             }

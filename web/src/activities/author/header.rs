@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{AuthorCommand, AuthorMessage, Export};
 use yew::prelude::*;
 
-use super::background::Job;
+use super::background::BackgroundJob;
 use super::{menu, send};
 use crate::gate::link_contents::link_contents;
 use crate::gate::save::save_bytes;
@@ -96,6 +96,6 @@ fn package(lesson: Cleared, notify: Callback<Notice>) {
             Ok(AuthorMessage::Packaged(zip)) => drop(save_bytes(&zip.name, &zip.bytes, &lesson)),
             other => notify.emit(Notice::bad(other.err().unwrap_or_default())),
         });
-        Job::default().start(AuthorCommand::Package(file, site), ondone);
+        BackgroundJob::default().start(AuthorCommand::Package(file, site), ondone);
     });
 }

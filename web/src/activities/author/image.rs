@@ -7,7 +7,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{CanvasRenderingContext2d, File, HtmlCanvasElement, HtmlImageElement, Url};
 use yew::prelude::*;
 
-use super::form::Form;
+use super::form::StepForm;
 use crate::operations::import;
 use crate::page::{Action, Notice};
 use crate::platform::dom;
@@ -18,7 +18,7 @@ const URL_CHARS_MAX: usize = 40_000;
 const QUALITY: f64 = 0.75;
 
 /// Returns a click handler that asks for an image file, and adds it to the selected step.
-pub fn choose(form: Form<'_>) -> Callback<MouseEvent> {
+pub fn choose(form: StepForm<'_>) -> Callback<MouseEvent> {
     let (bus, step) = (form.bus.clone(), form.draft.selected);
 
     let onfile = Callback::from(move |file: File| {

@@ -4,16 +4,17 @@ use i18n::t;
 use protocol::{AuthorCommand, DraftCheck, DraftEdit, DraftField};
 use yew::prelude::*;
 
-use super::form::Form;
+use super::form::StepForm;
 use super::{button, menu, send};
 use crate::widgets::prose;
 
 /// Renders the selected step. With `is_formatted`, its text is shown as students see it.
-pub fn fields(form: Form<'_>, is_formatted: bool) -> Html {
+pub fn fields(form: StepForm<'_>, is_formatted: bool) -> Html {
     let is_step = form.draft.selected.is_some();
-    let (title, text) = match is_step {
-        true => (t!("web-author-step-title"), t!("web-author-instructions")),
-        false => (t!("web-author-lesson-title"), t!("web-author-recap")),
+    let (title, text) = if is_step {
+        (t!("web-author-step-title"), t!("web-author-instructions"))
+    } else {
+        (t!("web-author-lesson-title"), t!("web-author-recap"))
     };
 
     html! {
@@ -49,14 +50,15 @@ fn editable(title: &str, summary: &str) -> Html {
     html! { <><b>{ title }</b><span class="quiet">{ summary }</span><span class="button">{ t!("web-author-edit") }</span></> }
 }
 
-fn record(form: Form<'_>) -> Html {
-    match form.draft.is_recording {
-        true => button(t!("web-author-stop"), send(form.bus, AuthorCommand::Stop)),
-        false => button(t!("web-author-record"), send(form.bus, AuthorCommand::Record)),
+fn record(form: StepForm<'_>) -> Html {
+    if form.draft.is_recording {
+        button(t!("web-author-stop"), send(form.bus, AuthorCommand::Stop))
+    } else {
+        button(t!("web-author-record"), send(form.bus, AuthorCommand::Record))
     }
 }
 
-fn checks(form: Form<'_>) -> Html {
+fn checks(form: StepForm<'_>) -> Html {
     let checks = &form.draft.checks;
     let add = |yaml: &str| form.edit(DraftEdit::Set(DraftField::Check(checks.len()), yaml.into()));
     let entries = vec![
@@ -84,7 +86,7 @@ fn checks(form: Form<'_>) -> Html {
     row(t!("web-author-checks"), note, menu(label, label, entries, Html::default()), list)
 }
 
-fn check(index: usize, check: &DraftCheck, form: Form<'_>) -> Html {
+fn check(index: usize, check: &DraftCheck, form: StepForm<'_>) -> Html {
     let source = match check.source.as_str() {
         "" => t!("web-author-edit").into(),
         source => t!("web-author-source", source),
@@ -109,14 +111,14 @@ fn check(index: usize, check: &DraftCheck, form: Form<'_>) -> Html {
     )
 }
 
-fn solution(form: Form<'_>) -> Html {
+fn solution(form: StepForm<'_>) -> Html {
     let summary =
         if form.draft.solution.is_empty() { t!("web-author-none") } else { &form.draft.solution };
     let content = form.field(DraftField::Solution, t!("web-author-solution-commands"));
     expandable(editable(t!("web-author-solution"), summary), record(form), content)
 }
 
-fn hints(form: Form<'_>) -> Html {
+fn hints(form: StepForm<'_>) -> Html {
     let count = form.count(DraftField::Hint);
     let hint = |index: usize| {
         html! {
@@ -138,7 +140,7 @@ fn hints(form: Form<'_>) -> Html {
     )
 }
 
-fn quiz(form: Form<'_>) -> Html {
+fn quiz(form: StepForm<'_>) -> Html {
     let title = t!("web-author-quiz");
     let add = |label, field| button(label, form.edit(DraftEdit::Set(field, String::new())));
     if form.draft.field(DraftField::Question).is_none() {
@@ -182,7 +184,7 @@ fn quiz(form: Form<'_>) -> Html {
     )
 }
 
-fn other(form: Form<'_>, summary: &str) -> Html {
+fn other(form: StepForm<'_>, summary: &str) -> Html {
     let content = form.field(DraftField::Other, t!("web-author-other-yaml"));
     expandable(editable(t!("web-author-other"), summary), Html::default(), content)
 }

@@ -5,7 +5,7 @@ use i18n::t;
 use protocol::{AuthorCommand, AuthorMessage, DraftEdit, DraftProblem};
 use yew::prelude::*;
 
-use super::background::Job;
+use super::background::BackgroundJob;
 use super::send;
 use crate::page::{Action, AuthorState, Bus};
 
@@ -19,7 +19,7 @@ pub fn use_validation(state: &AuthorState, bus: &Bus) {
     let unvalidated = state.errors.is_none().then(|| state.draft.yaml.clone());
 
     use_effect_with(unvalidated, move |file| {
-        let job = Job::default();
+        let job = BackgroundJob::default();
         let timer = file.clone().map(|file| {
             let job = job.clone();
             let command = AuthorCommand::Validate(file.clone());
@@ -57,7 +57,7 @@ pub fn LinkValidation(props: &LinkValidationProps) -> Html {
     let found = use_state(|| None);
     let setter = found.setter();
     use_effect_with(props.link.clone(), move |link| {
-        let job = Job::default();
+        let job = BackgroundJob::default();
         let ondone = Callback::from(move |result| setter.set(Some(errors(result))));
         job.start(AuthorCommand::ValidateLink(link.clone()), ondone);
         move || job.cancel()
@@ -116,9 +116,10 @@ fn entry(problem: &DraftProblem, bus: &Bus) -> Html {
 
 /// Renders the symbol of an error or a warning.
 pub fn mark(problem: &DraftProblem) -> Html {
-    let (class, label) = match problem.is_warning {
-        true => ("draft-warning", t!("web-author-warning")),
-        false => ("draft-error", t!("web-author-error")),
+    let (class, label) = if problem.is_warning {
+        ("draft-warning", t!("web-author-warning"))
+    } else {
+        ("draft-error", t!("web-author-error"))
     };
     html! { <i {class} role="img" aria-label={label}></i> }
 }

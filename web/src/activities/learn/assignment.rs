@@ -34,10 +34,10 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let saving = use_saving_state();
     let link = &props.link;
     let is_exam = matches!(link.assigned(), Assigned::Exam { .. });
-    let finished = saved_exam::finished().filter(|_| is_exam);
+    let finished = if is_exam { saved_exam::finished() } else { None };
     {
         let send = bus.send.clone();
-        let needs_code = finished.clone().filter(|_| props.submission.is_none());
+        let needs_code = if props.submission.is_none() { finished.clone() } else { None };
         use_effect_with((link.clone(), needs_code), move |(link, needs_code)| {
             send.emit(Command::Class(ClassCommand::Outline(link.to_string())));
             if let Some(exam) = needs_code {
@@ -93,7 +93,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
                     }
                 </section>
             </div>
-            if let Some(exam) = finished.filter(|_| !link.locks.solution) {
+            if !link.locks.solution && let Some(exam) = finished {
                 <Results {exam} results={props.state.exam_results.clone()} />
             }
         </div>

@@ -22,7 +22,7 @@ fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
     student::set_name(&student::known_spelling(name));
     // The same student sees the form again only if their run no longer has a lesson.
     let switched = run_address::key() != previous;
-    let saved = run_address::saved_run().filter(|_| switched);
+    let saved = if switched { run_address::saved_run() } else { None };
     if saved.is_some() {
         bus.act.emit(Action::Simulator(SimulatorAction::Resumed));
     }

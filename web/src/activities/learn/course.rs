@@ -33,7 +33,7 @@ pub struct CourseProps {
 
 /// A tab of the lesson list.
 #[derive(Clone, Copy, PartialEq)]
-enum Tab {
+enum CourseTab {
     /// An author's course. Without one, this tab shows the built-in lessons.
     Own,
     Lessons,
@@ -45,23 +45,23 @@ enum Tab {
 
 thread_local! {
     /// The open tab. It outlives the component, so that leaving an incident or exam returns to its tab.
-    static TAB: Cell<Tab> = Cell::new(first_tab());
+    static TAB: Cell<CourseTab> = Cell::new(first_tab());
 }
 
 /// Returns the tab to show after the page has loaded. An exam ends at the address of one of its tasks.
-fn first_tab() -> Tab {
+fn first_tab() -> CourseTab {
     if saved_exam::unfinished().is_some() {
-        Tab::Exam
+        CourseTab::Exam
     } else if saved_exam::is_at_finished_task() {
-        Tab::Results
+        CourseTab::Results
     } else {
-        Tab::Own
+        CourseTab::Own
     }
 }
 
 /// Makes the lesson list open on the results of the exam, once that has ended.
 pub fn open_exam_tab() {
-    TAB.set(Tab::Results);
+    TAB.set(CourseTab::Results);
 }
 
 /// Renders the lesson list.
@@ -70,14 +70,14 @@ pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
     let render = use_force_update();
-    let show = |tab: Tab| {
+    let show = |tab: CourseTab| {
         let render = render.clone();
         Callback::from(move |()| {
             TAB.set(tab);
             render.force_update();
         })
     };
-    if TAB.get() == Tab::Results {
+    if TAB.get() == CourseTab::Results {
         match saved_exam::finished() {
             // The results belong to the user's own worker, which is paused.
             Some(_) if props.is_viewing => {}
@@ -85,20 +85,23 @@ pub fn Course(props: &CourseProps) -> Html {
                 return html! {
                     <div class="body course">
                         <Results {exam} results={props.exam_results.clone()}
-                            navigation={exam::TaskNavigation { learn: show(Tab::Own), setup: show(Tab::Exam), results: show(Tab::Results) }} />
+                            navigation={exam::TaskNavigation { learn: show(CourseTab::Own), setup: show(CourseTab::Exam), results: show(CourseTab::Results) }} />
                     </div>
                 };
             }
-            None => TAB.set(Tab::Exam),
+            None => TAB.set(CourseTab::Exam),
         }
     }
 
     let (incidents, course): (Vec<_>, Vec<_>) =
         props.lessons.iter().partition(|card| card.incident);
     let custom_lessons: Vec<_> = props.own.iter().flat_map(|custom| &custom.lessons).collect();
-    let open =
-        if TAB.get() == Tab::Own && custom_lessons.is_empty() { Tab::Lessons } else { TAB.get() };
-    let featured = if open == Tab::Own { &custom_lessons } else { &course };
+    let open = if TAB.get() == CourseTab::Own && custom_lessons.is_empty() {
+        CourseTab::Lessons
+    } else {
+        TAB.get()
+    };
+    let featured = if open == CourseTab::Own { &custom_lessons } else { &course };
     let started = if props.is_viewing { Vec::new() } else { started::all() };
     let unfinished = || featured.iter().copied().filter(|card| !done.contains(&card.name));
     let resumable = started.iter().find_map(|it| unfinished().find(|card| card.name == it.name));
@@ -110,10 +113,10 @@ pub fn Course(props: &CourseProps) -> Html {
         next,
         is_viewing: props.is_viewing,
     };
-    let tab = |tab: Tab, title: &str, cards: &[&LessonCard]| {
+    let tab = |tab: CourseTab, title: &str, cards: &[&LessonCard]| {
         let is_open = open == tab;
-        let onclick =
-            show(if tab == Tab::Exam { Tab::Results } else { tab }).reform(|_: MouseEvent| ());
+        let onclick = show(if tab == CourseTab::Exam { CourseTab::Results } else { tab })
+            .reform(|_: MouseEvent| ());
         html! {
             <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
                 { title }
@@ -124,17 +127,17 @@ pub fn Course(props: &CourseProps) -> Html {
         }
     };
     let content = match open {
-        Tab::Own => {
+        CourseTab::Own => {
             list.tracks(&custom_lessons, props.own.as_ref().map_or(&[], |custom| &custom.summaries))
         }
-        Tab::Lessons => list.tracks(&course, &[]),
-        Tab::Incidents => incident_lists(&list, &incidents),
-        Tab::Exam | Tab::Results => html! {
+        CourseTab::Lessons => list.tracks(&course, &[]),
+        CourseTab::Incidents => incident_lists(&list, &incidents),
+        CourseTab::Exam | CourseTab::Results => html! {
             <section class="course-wide">
                 if saved_exam::unfinished().is_some() {
-                    <TaskBar at={None::<usize>} onend={show(Tab::Results)} />
+                    <TaskBar at={None::<usize>} onend={show(CourseTab::Results)} />
                 } else {
-                    <ExamSetup onresults={saved_exam::finished().map(|_| show(Tab::Results))} />
+                    <ExamSetup onresults={saved_exam::finished().map(|_| show(CourseTab::Results))} />
                 }
             </section>
         },
@@ -148,11 +151,11 @@ pub fn Course(props: &CourseProps) -> Html {
             <div class="course-bar">
                 <div class="tabs" role="group" aria-label={t!("web-course-title")}>
                     if let Some(course) = &props.own {
-                        { tab(Tab::Own, &course.title, &custom_lessons) }
+                        { tab(CourseTab::Own, &course.title, &custom_lessons) }
                     }
-                    { tab(Tab::Lessons, t!("web-course-tab-lessons"), &course) }
-                    { tab(Tab::Incidents, t!("web-course-tab-incidents"), &incidents) }
-                    { tab(Tab::Exam, t!("web-course-exam"), &[]) }
+                    { tab(CourseTab::Lessons, t!("web-course-tab-lessons"), &course) }
+                    { tab(CourseTab::Incidents, t!("web-course-tab-incidents"), &incidents) }
+                    { tab(CourseTab::Exam, t!("web-course-exam"), &[]) }
                 </div>
                 <Languages lessons={props.lessons.clone()} />
             </div>

@@ -50,7 +50,11 @@ pub struct TaskBarProps {
 pub fn TaskBar(props: &TaskBarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let render = use_force_update();
-    use_effect_with(props.at, |at| at.iter().for_each(|at| saved_exam::note_open_task(*at)));
+    use_effect_with(props.at, |at| {
+        if let Some(at) = at {
+            saved_exam::note_open_task(*at);
+        }
+    });
 
     let onend = {
         let (bus, is_task_open) = (bus.clone(), props.at.is_some());
@@ -119,7 +123,11 @@ fn task_bar(
     let flag = open.and_then(|at| {
         let render = render.clone();
         let click = move || {
-            update(&|exam| exam.tasks.get_mut(at).into_iter().for_each(|t| t.is_flagged ^= true));
+            update(&|exam| {
+                if let Some(task) = exam.tasks.get_mut(at) {
+                    task.is_flagged = !task.is_flagged;
+                }
+            });
             render.force_update();
         };
         let pressed = Some(exam.tasks.get(at)?.is_flagged);

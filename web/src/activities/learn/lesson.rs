@@ -92,11 +92,13 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let has_complaint =
         lesson.count == 1 && !matches!(text.first(), Some(TextNode::Heading { .. }));
     let is_unsolved = step.checks.iter().any(|check| !check.done);
-    let task = step.task.clone().filter(|_| is_unsolved && !is_exam && !panel.is_rereading());
-    let editor_file = EditorFile(props.editor_file.clone().filter(|_| !panel.is_rereading()));
+    let task =
+        if is_unsolved && !is_exam && !panel.is_rereading() { step.task.clone() } else { None };
+    let editor_file =
+        EditorFile(if panel.is_rereading() { None } else { props.editor_file.clone() });
 
     let has_feedback = !is_exam && !panel.is_rereading();
-    let prediction = step.predict.as_ref().filter(|_| has_feedback);
+    let prediction = if has_feedback { step.predict.as_ref() } else { None };
     let early_prediction = prediction.and(prediction_position(step));
     let (before, after) = text.split_at(early_prediction.unwrap_or(text.len()));
     let offset = u32::from(has_complaint) + u32::from(early_prediction.is_some());
@@ -127,7 +129,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 if offers_chapter {
                     { for guide_links::lesson_chapter(&lesson.card.name) }
                 }
-                if let Some(code) = props.submission.clone().filter(|_| props.class.is_some()) {
+                if props.class.is_some() && let Some(code) = props.submission.clone() {
                     <SubmissionCode {code} />
                 }
             </div>
@@ -237,7 +239,7 @@ fn reveal(selector: &str) {
 
 /// Returns the quiz once the checks have passed, because it asks about what happened.
 fn open_quiz(step: &StepState) -> Option<&protocol::Quiz> {
-    step.quiz.as_ref().filter(|_| step.checks.iter().all(|check| check.done))
+    if step.checks.iter().all(|check| check.done) { step.quiz.as_ref() } else { None }
 }
 
 /// Returns whether the last step is complete or skipped.
@@ -384,7 +386,7 @@ impl Panel<'_> {
                     <span class="check-count quiet">{ t!("web-lesson-checks") }<br />{ checks::count(step) }</span>
                 }
                 { self.primary_button() }
-                if let Some(link) = props.class.as_ref().filter(|_| self.is_part) {
+                if self.is_part && let Some(link) = props.class.as_ref() {
                     { assignment::overview_button(link, is_over(&props.lesson)) }
                 } else if let Some(link) = &props.class {
                     <button type="button" class={classes!("button", should_submit.then_some("primary"))}

@@ -41,9 +41,13 @@ pub fn TaskReminder(props: &TaskReminderProps) -> Html {
 
         let listener = Closure::<dyn Fn()>::new(measure);
         let text = text.cast::<HtmlElement>();
-        text.iter().for_each(|text| text.set_onscroll(Some(listener.as_ref().unchecked_ref())));
+        if let Some(text) = &text {
+            text.set_onscroll(Some(listener.as_ref().unchecked_ref()));
+        }
         move || {
-            text.iter().for_each(|text| text.set_onscroll(None));
+            if let Some(text) = &text {
+                text.set_onscroll(None);
+            }
             drop(listener);
         }
     });

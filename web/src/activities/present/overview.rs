@@ -75,11 +75,10 @@ fn Overview(props: &OverviewProps) -> Html {
         let (act, close, is_open) = (bus.act.clone(), close.clone(), *is_open);
         Callback::from(move |slide: usize| {
             close.emit(());
-            match is_open {
-                true => act.emit(Action::Present(PresentAction::Move(Move::To(
-                    Position::start_of(slide),
-                )))),
-                false => open_lecture(slide),
+            if is_open {
+                act.emit(Action::Present(PresentAction::Move(Move::To(Position::start_of(slide)))))
+            } else {
+                open_lecture(slide)
             }
         })
     };

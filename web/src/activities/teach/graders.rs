@@ -25,7 +25,7 @@ pub(super) struct Graders {
     /// The worker of each part. A slot is replaced when its worker ends, which marks any further
     /// messages from that worker as stale.
     workers: [RefCell<WorkerSlot>; WORKERS_MAX],
-    job: RefCell<Option<Job>>,
+    job: RefCell<Option<GradingJob>>,
     /// Prepares the workers for the latest text. Replacing it cancels it.
     preparation: RefCell<Option<Timeout>>,
     state: UseStateSetter<Grading>,
@@ -73,7 +73,7 @@ impl Graders {
         }
 
         let count = worker_count(&text, core_count()).max(1);
-        self.job.replace(Some(Job { link, text, parts: vec![Part::default(); count] }));
+        self.job.replace(Some(GradingJob { link, text, parts: vec![Part::default(); count] }));
         self.state.set(Grading::Runs(0, 0));
         (0..count).for_each(|index| self.send_work(index));
     }
@@ -156,7 +156,7 @@ fn worker_count(text: &str, cores: usize) -> usize {
 }
 
 /// The grading in progress.
-struct Job {
+struct GradingJob {
     link: String,
     text: String,
     parts: Vec<Part>,
@@ -176,14 +176,14 @@ struct Part {
 /// What to do after a message from a worker.
 #[derive(Debug, PartialEq)]
 enum Next {
-    /// Send [`Job::command`] to the worker, or to its replacement.
+    /// Send [`GradingJob::command`] to the worker, or to its replacement.
     Work,
     /// End the worker.
     End,
     Show(Grading),
 }
 
-impl Job {
+impl GradingJob {
     /// Returns the command for the worker of a part.
     fn command(&self, index: usize) -> ClassCommand {
         if self.is_graded() {
@@ -242,8 +242,8 @@ impl Job {
 mod tests {
     use super::*;
 
-    fn job() -> Job {
-        Job { link: String::new(), text: String::new(), parts: vec![Part::default(); 2] }
+    fn job() -> GradingJob {
+        GradingJob { link: String::new(), text: String::new(), parts: vec![Part::default(); 2] }
     }
 
     fn progress(done: u32, of: u32) -> Message {

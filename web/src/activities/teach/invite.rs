@@ -47,7 +47,7 @@ enum Kind {
 
 /// The teacher's choices.
 #[derive(Clone, Default, PartialEq)]
-struct Form {
+struct InviteForm {
     kind: Kind,
     /// The value of the chosen option, or the address. Empty for the first option.
     choice: String,
@@ -64,7 +64,7 @@ type Options = Vec<(AttrValue, AttrValue)>;
 #[component]
 pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let state = use_state(Form::default);
+    let state = use_state(InviteForm::default);
     let form = &*state;
     let tasks = use_tasks(form);
 
@@ -94,14 +94,17 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
 
     let is_assigned = !is_cluster && (form.is_touched || props.share.lesson.is_some());
     let onassign = props.onassign.clone();
-    use_effect_with(link.clone().filter(|_| is_assigned), move |link| {
-        link.iter().for_each(|link| onassign.emit(link.to_string()))
+    let assigned_link = if is_assigned { link.clone() } else { None };
+    use_effect_with(assigned_link, move |link| {
+        if let Some(link) = link {
+            onassign.emit(link.to_string());
+        }
     });
 
     // A lesson that comes from the editor has no running cluster, and is known to be valid.
     let is_running_lesson =
         props.share.fragment.is_some() && (is_own_lesson || value.starts_with(FROM));
-    let unvalidated = props.share.lesson.as_ref().filter(|_| is_running_lesson);
+    let unvalidated = if is_running_lesson { props.share.lesson.as_ref() } else { None };
 
     let note = match form.kind {
         Kind::Lesson if is_cluster => t!("web-teach-invite-cluster"),
@@ -136,16 +139,16 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
 }
 
 fn controls(
-    state: &UseStateHandle<Form>,
+    state: &UseStateHandle<InviteForm>,
     options: Options,
     value: String,
     is_cluster: bool,
 ) -> Html {
     let form = &**state;
-    let edit = |change: fn(&mut Form, String)| {
+    let edit = |change: fn(&mut InviteForm, String)| {
         let state = state.clone();
         Callback::from(move |value: String| {
-            let mut form = Form { is_touched: true, ..(*state).clone() };
+            let mut form = InviteForm { is_touched: true, ..(*state).clone() };
             change(&mut form, value);
             state.set(form);
         })
@@ -158,13 +161,13 @@ fn controls(
         (Kind::Address, t!("web-assign-address")),
     ];
     let tab = |(kind, label): (Kind, &'static str)| {
-        let next = Form { kind, choice: String::new(), is_touched: true, ..form.clone() };
+        let next = InviteForm { kind, choice: String::new(), is_touched: true, ..form.clone() };
         let state = state.setter();
         let onclick = Callback::from(move |_: MouseEvent| state.set(next.clone()));
         let is_open = kind == form.kind;
         html! { <button type="button" class={classes!(is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>{ label }</button> }
     };
-    let switch = |label: &'static str, is_locked: bool, toggle: fn(&mut Form, String)| {
+    let switch = |label: &'static str, is_locked: bool, toggle: fn(&mut InviteForm, String)| {
         html! {
             <label class="check"><input type="checkbox" checked={!is_locked} onchange={edit(toggle).reform(|_: Event| String::new())} />{ label }</label>
         }
@@ -245,7 +248,7 @@ fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -
 }
 
 /// Returns the link for the chosen `value`, or `None` while something is missing.
-fn class_link(form: &Form, value: &str, tasks: &[(String, String)]) -> Option<ClassLink> {
+fn class_link(form: &InviteForm, value: &str, tasks: &[(String, String)]) -> Option<ClassLink> {
     let names: Vec<&str> = tasks.iter().map(|(name, _)| name.as_str()).collect();
     let exam = format!("exam/{}/", LIMITS_MINUTES[form.limit]);
     let (prefix, target) = match form.kind {
@@ -261,7 +264,7 @@ fn class_link(form: &Form, value: &str, tasks: &[(String, String)]) -> Option<Cl
 /// Returns the names and titles of an exam's tasks, or of all tasks if the teacher chooses one. The
 /// list is empty until the worker has answered.
 #[hook]
-fn use_tasks(form: &Form) -> Result<Vec<(String, String)>, String> {
+fn use_tasks(form: &InviteForm) -> Result<Vec<(String, String)>, String> {
     let worker = use_mut_ref(|| None);
     let answer = use_state(|| None);
     let preset = EXAM_PRESETS.iter().position(|(name, _)| *name == form.choice).unwrap_or(0);

@@ -4,13 +4,18 @@ use i18n::t;
 use protocol::{ChapterReport, ChapterVerdict, CommandReport, CourseCheck, FileCommand, LabReport};
 use yew::prelude::*;
 
-use super::Place;
+use super::ChapterLink;
 use crate::page::Bus;
 use crate::places::files::edit_file;
 use crate::widgets::program_output::program_output;
 
 /// Renders the progress, the totals and each chapter's verdict.
-pub fn report(check: &CourseCheck, folder: &str, onnavigate: &Callback<Place>, bus: &Bus) -> Html {
+pub fn report(
+    check: &CourseCheck,
+    folder: &str,
+    onnavigate: &Callback<ChapterLink>,
+    bus: &Bus,
+) -> Html {
     if let Some(error) = &check.error {
         return html! { <p class="hint failed" role="alert">{ error }</p> };
     }
@@ -45,7 +50,7 @@ pub fn report(check: &CourseCheck, folder: &str, onnavigate: &Callback<Place>, b
     }
 }
 
-fn chapter(report: &ChapterReport, onnavigate: &Callback<Place>) -> Html {
+fn chapter(report: &ChapterReport, onnavigate: &Callback<ChapterLink>) -> Html {
     let place = (report.chapter.path.clone(), String::new());
     let cause_index = report.cause.map(|index| index as usize);
     let cause_class = (report.verdict == Some(ChapterVerdict::Fails)).then_some("failed");

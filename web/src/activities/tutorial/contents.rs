@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::file_tree::FileTree;
 use super::outline::outline;
-use super::{Place, send};
+use super::{ChapterLink, send};
 use crate::gate::Cleared;
 use crate::page::{Action, Bus, LayoutAction, Tab, TutorialState};
 use crate::platform::dom::found;
@@ -23,7 +23,7 @@ pub struct ContentsProps {
     /// Whether the menu is open.
     pub is_open: bool,
     /// Called when a chapter or section is chosen.
-    pub onnavigate: Callback<Place>,
+    pub onnavigate: Callback<ChapterLink>,
     /// Called when the menu should close.
     pub onclose: Callback<()>,
 }
@@ -38,7 +38,9 @@ pub fn Contents(props: &ContentsProps) -> Html {
 
     use_effect_with((text.path.clone(), anchor.clone(), props.is_open), |_| {
         let section = found("#contents [aria-current=location]");
-        section.or_else(|| found("#contents [aria-current=page]")).iter().for_each(|it| reveal(it));
+        if let Some(entry) = section.or_else(|| found("#contents [aria-current=page]")) {
+            reveal(&entry);
+        }
     });
     let tab = |is_files: bool, label: Html| {
         let is_open = *shows_files == is_files;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{FileCommand, TutorialContents};
 use yew::prelude::*;
 
-use super::Place;
+use super::ChapterLink;
 use crate::page::Bus;
 use crate::places::files::edit_file;
 
@@ -18,7 +18,7 @@ pub struct FileTreeProps {
     /// The directory that is open at first.
     pub directory: String,
     /// Called when a Markdown file is chosen.
-    pub onnavigate: Callback<Place>,
+    pub onnavigate: Callback<ChapterLink>,
     /// Called when another file opens in the editor.
     pub onopen: Callback<()>,
 }

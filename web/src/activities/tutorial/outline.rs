@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::ChapterSection;
 use yew::prelude::*;
 
-use super::{Place, scene_menu};
+use super::{ChapterLink, scene_menu};
 use crate::kit::icon::{self, icon};
 use crate::page::TutorialState;
 
@@ -12,7 +12,7 @@ use crate::page::TutorialState;
 const DEPTH_MAX: usize = 2;
 
 /// Renders the list.
-pub fn outline(state: &TutorialState, onnavigate: &Callback<Place>) -> Html {
+pub fn outline(state: &TutorialState, onnavigate: &Callback<ChapterLink>) -> Html {
     let sections = &state.text.sections;
     let current = state.section().map(|section| &section.anchor);
 
@@ -46,8 +46,15 @@ pub fn outline(state: &TutorialState, onnavigate: &Callback<Place>) -> Html {
 
 /// Renders a button for the section before or after the current one, if the chapter has scenes to
 /// step through.
-pub fn neighbor(state: &TutorialState, side: Side, onnavigate: &Callback<Place>) -> Option<Html> {
-    let current = state.section().filter(|_| state.has_scenes())?;
+pub fn neighbor(
+    state: &TutorialState,
+    side: Side,
+    onnavigate: &Callback<ChapterLink>,
+) -> Option<Html> {
+    if !state.has_scenes() {
+        return None;
+    }
+    let current = state.section()?;
     let sections = state.text.sections.iter().filter(|section| section.has_content());
     let is_other = |section: &&ChapterSection| section.anchor != current.anchor;
     let section = match side {

@@ -52,7 +52,7 @@ pub fn use_runner(
         // abandoning the block waits for the pause.
         let is_abandoned = *activity == TerminalActivity::Interrupted && !is_watch;
         let rest: Rc<[String]> =
-            queue.get(1..).filter(|_| !is_abandoned).unwrap_or_default().into();
+            if is_abandoned { Rc::default() } else { queue.get(1..).unwrap_or_default().into() };
         let is_busy = matches!(activity, TerminalActivity::Running | TerminalActivity::Asking(_));
         let is_due = queue.len() > 1 && (is_tunnel || !is_busy);
         let timer = is_due.then(|| Timeout::new(PAUSE_MS, move || next.emit(rest)));

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::Place;
+use super::ChapterLink;
 use crate::page::{Action, Bus, TutorialAction, TutorialState};
 
 /// The space above a heading that was scrolled to, in pixels.
@@ -20,7 +20,7 @@ const READING_SHARE: f64 = 0.35;
 #[hook]
 pub fn use_scroll(
     body: &NodeRef,
-    target: &(u32, Place),
+    target: &(u32, ChapterLink),
     state: &TutorialState,
     bus: &Bus,
 ) -> Callback<Event> {

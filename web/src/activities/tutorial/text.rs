@@ -11,7 +11,7 @@ use protocol::{
 use yew::prelude::*;
 
 use super::scene_menu::icon_of;
-use super::{Place, send};
+use super::{ChapterLink, send};
 use crate::page::{Action, Bus, LayoutAction, Tab, TutorialAction, TutorialState};
 use crate::places::files::edit_file;
 use crate::places::terminal::fill_prompt;
@@ -26,7 +26,7 @@ pub struct TextProps {
     /// Runs the commands of a block.
     pub onrun: Callback<Rc<[String]>>,
     /// Called when a link to a chapter is followed.
-    pub onnavigate: Callback<Place>,
+    pub onnavigate: Callback<ChapterLink>,
 }
 
 /// Renders the current chapter, or why it isn't there.
@@ -109,7 +109,7 @@ impl prose::Renderer for ChapterText<'_> {
                 downloaded_image(source, description, &state.images)?
             }
             TextNode::MissingImage { name, description } => {
-                let section = self.section.filter(|_| description.is_empty());
+                let section = if description.is_empty() { self.section } else { None };
                 let caption = section.map_or(description, |section| &section.title);
                 missing_image(name, caption, self.live_image())
             }

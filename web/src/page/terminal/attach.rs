@@ -9,7 +9,7 @@ use super::entry::{Entry, INTERRUPTED};
 use super::screen::TerminalScreen;
 
 /// The index of a tab, and of an entry in it.
-type Position = (usize, usize);
+type EntryIndex = (usize, usize);
 
 impl TerminalScreen {
     /// Continues each command in its earlier entry, or in a new one. A detached entry that is left
@@ -43,8 +43,8 @@ impl TerminalScreen {
     }
 
     /// Finds the entry that showed a command before. Those with an ID in `taken` show another.
-    fn earlier_entry(&self, command: &AttachedCommand, taken: &[u32]) -> Option<Position> {
-        let mut candidates: Vec<(Position, &Entry)> = Vec::new();
+    fn earlier_entry(&self, command: &AttachedCommand, taken: &[u32]) -> Option<EntryIndex> {
+        let mut candidates: Vec<(EntryIndex, &Entry)> = Vec::new();
         for (tab_index, tab) in self.tabs.iter().enumerate() {
             for (at, entry) in tab.entries.iter().enumerate() {
                 let is_free = entry.code.is_some() && !entry.echo && !taken.contains(&entry.id);
@@ -53,7 +53,7 @@ impl TerminalScreen {
                 }
             }
         }
-        let time = |(_, entry): &&(Position, &Entry)| entry.when.map(|(_, time)| time);
+        let time = |(_, entry): &&(EntryIndex, &Entry)| entry.when.map(|(_, time)| time);
 
         // The commands arrive oldest first, so equal lines in two tabs each keep their own.
         let waiting = candidates.iter().filter(|(_, it)| it.is_detached || it.was_unanswered);

@@ -52,7 +52,7 @@ impl Log {
 }
 
 /// A line of the log, or an Event of the selected object.
-struct Row<'a> {
+struct ListedEvent<'a> {
     at: Micros,
     text: &'a str,
     is_warning: bool,
@@ -97,10 +97,10 @@ pub fn Events(props: &EventsProps) -> Html {
 }
 
 /// Merges the log with the Events of the selected object, newest first.
-fn rows<'a>(log: &'a Log, inspection: Option<&'a Inspection>) -> Vec<Row<'a>> {
+fn rows<'a>(log: &'a Log, inspection: Option<&'a Inspection>) -> Vec<ListedEvent<'a>> {
     let mut rows = Vec::new();
     for (index, line) in log.lines.iter().enumerate().rev() {
-        rows.push(Row {
+        rows.push(ListedEvent {
             at: line.at,
             text: &line.text,
             is_warning: line.warning,
@@ -111,7 +111,7 @@ fn rows<'a>(log: &'a Log, inspection: Option<&'a Inspection>) -> Vec<Row<'a>> {
     }
 
     for event in inspection.iter().flat_map(|inspection| &inspection.events) {
-        let row = Row {
+        let row = ListedEvent {
             at: event.at,
             text: &event.message,
             is_warning: event.warning,
@@ -125,7 +125,7 @@ fn rows<'a>(log: &'a Log, inspection: Option<&'a Inspection>) -> Vec<Row<'a>> {
 }
 
 /// Renders a row as a button that goes to its time.
-fn render(row: &Row<'_>, is_tab_stop: bool, bus: &Bus) -> Html {
+fn render(row: &ListedEvent<'_>, is_tab_stop: bool, bus: &Bus) -> Html {
     let (bus, at, about) = (bus.clone(), row.at, row.about.cloned());
     let onclick = move |_| {
         bus.send.emit(Command::Time(TimeCommand::Go { branch: None, at }));
@@ -211,8 +211,9 @@ mod tests {
         }
 
         let log = Log::of(&page);
-        let text =
-            |row: &Row<'_>| if row.is_later { format!("({})", row.text) } else { row.text.into() };
+        let text = |row: &ListedEvent<'_>| {
+            if row.is_later { format!("({})", row.text) } else { row.text.into() }
+        };
         assert_eq!(rows(&log, None).iter().map(text).collect::<Vec<_>>().join(" "), want);
     }
 

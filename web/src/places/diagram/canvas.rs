@@ -38,7 +38,7 @@ use crate::page::{
 use crate::platform::deferred;
 use crate::platform::dom::{press, px, use_size};
 use crate::platform::focus::{self, focus};
-use crate::platform::keys::{Move, Shortcut, shortcut_for};
+use crate::platform::keys::{Direction, Shortcut, shortcut_for};
 use crate::widgets::follow;
 use crate::widgets::manifest::{self, DrawnDiagram};
 use animation::Animations;
@@ -126,7 +126,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let size = use_size(frame.clone(), *as_table);
     let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
     let has_manifest_pane = manifest.is_some_and(|it| it.place == ManifestPlace::BesideDiagram);
-    let pane = props.pane.filter(|_| !has_manifest_pane);
+    let pane = if has_manifest_pane { None } else { props.pane };
     let layout_size = pane.unwrap_or(*size);
     let map = use_map(frame.clone());
     let is_map = props.view == View::Application;
@@ -184,7 +184,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let larger = use_zoom(frame.clone(), props.view);
     let pane_scale = pane.map_or(1.0, |pane| (size.w / pane.w).min(size.h / pane.h));
     let zoom = drawn.scale * pane_scale * larger.times;
-    let emphasis = props.emphasis.clone().filter(|_| !emphasis::is_preview(&props.board));
+    let emphasis = if emphasis::is_preview(&props.board) { None } else { props.emphasis.clone() };
     let scene = use_emphasis(
         drawn.scene.clone(),
         emphasis.clone(),
@@ -214,9 +214,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let select = {
         let bus = bus.clone();
         Callback::from(move |key: Key| {
-            bus.act.emit(Action::Stage(match is_map && map::is_tray(&key) {
-                true => StageAction::Focus(View::Application, key),
-                false => StageAction::Click(key),
+            bus.act.emit(Action::Stage(if is_map && map::is_tray(&key) {
+                StageAction::Focus(View::Application, key)
+            } else {
+                StageAction::Click(key)
             }))
         })
     };
@@ -244,14 +245,16 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let sentence = if props.view.is_inside() { diagnosis } else { counts.as_str() };
     let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
     let has_stage_card = props.emphasis.as_ref().is_some_and(|it| it.stage.card.is_some());
-    let example = props.board.answer.example.as_deref().filter(|_| props.waiting.is_none());
+    let example =
+        if props.waiting.is_none() { props.board.answer.example.as_deref() } else { None };
     let (w, h) = (px(scene.w * zoom), px(high * zoom));
     let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
     // The second of two diagrams uses the symbols of the first.
     let is_second = props.half == Some(1);
-    let (label, summary_id) = match is_second {
-        true => (t!("futures-second-diagram"), "second-summary"),
-        false => (t!("web-diagram"), "stage-summary"),
+    let (label, summary_id) = if is_second {
+        (t!("futures-second-diagram"), "second-summary")
+    } else {
+        (t!("web-diagram"), "stage-summary")
     };
     let ratio = pane.map(|pane| format!("--pane-ratio: {}", pane.w / pane.h));
     html! {
@@ -266,7 +269,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             if props.half.is_none() {
                 <Summary view={props.view} answer={props.board.answer.clone()} hide_diagnosis={props.hide_diagnosis}>
                     if !props.whole {
-                        if let Some(example) = example.filter(|_| !is_empty) {
+                        if !is_empty && let Some(example) = example {
                             { empty::offer(props.view, example, &bus) }
                         }
                         <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
@@ -339,10 +342,10 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
     let to = match key {
         Shortcut::Go(to) => {
             let (dx, dy) = match to {
-                Move::Left => (-1.0, 0.0),
-                Move::Right => (1.0, 0.0),
-                Move::Up => (0.0, -1.0),
-                Move::Down => (0.0, 1.0),
+                Direction::Left => (-1.0, 0.0),
+                Direction::Right => (1.0, 0.0),
+                Direction::Up => (0.0, -1.0),
+                Direction::Down => (0.0, 1.0),
             };
             if let Some(cell) =
                 scene.cells.as_ref().and_then(|cells| cells.neighbour(selected, dx, dy))
@@ -415,8 +418,8 @@ fn link_for(key: Shortcut, props: &CanvasProps) -> Option<LinkTarget> {
         return None;
     }
     match key {
-        Shortcut::Go(Move::Left) => Some(LinkTarget::Previous),
-        Shortcut::Go(Move::Right) => Some(LinkTarget::Next),
+        Shortcut::Go(Direction::Left) => Some(LinkTarget::Previous),
+        Shortcut::Go(Direction::Right) => Some(LinkTarget::Next),
         Shortcut::Close => Some(LinkTarget::Diagram(View::Cluster, None)),
         _ => None,
     }

@@ -10,7 +10,7 @@ use super::compare::SideContent;
 use crate::kit::display::minutes;
 use crate::page::Bus;
 use crate::widgets::buttons::on_futures_click;
-use tally::{Scale, Tally};
+use tally::{ChartScale, Tally};
 
 /// Returns the sentence that says what the sides differ in, or how to make them differ.
 pub fn sentence(futures: &Futures) -> String {
@@ -51,7 +51,7 @@ pub(super) fn side(futures: &Futures, index: usize, bus: &Bus) -> SideContent {
         label: place,
         title: side.title.clone().into(),
         controls,
-        footer: html! { <Tally requests={side.requests} seconds={side.seconds.clone()} scale={Scale::of(futures)} /> },
+        footer: html! { <Tally requests={side.requests} seconds={side.seconds.clone()} scale={ChartScale::of(futures)} /> },
     }
 }
 

@@ -36,7 +36,7 @@ pub struct ObjectTreeProps {
 
 /// One row of the tree.
 #[derive(Clone, Debug, PartialEq)]
-struct Row {
+struct TreeRow {
     item: Rc<Item>,
     level: u32,
     /// The number of child rows.
@@ -90,12 +90,7 @@ pub fn ObjectTree(props: &ObjectTreeProps) -> Html {
         })
     };
     let shown = rows.len().min(ROWS_MAX);
-    let close = {
-        let act = bus.act.clone();
-        Callback::from(move |_: MouseEvent| {
-            act.emit(Action::Layout(LayoutAction::ObjectTree(false)))
-        })
-    };
+    let close = bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::ObjectTree(false)));
     html! {
         <section class={classes!("outline", props.open.then_some("open"))} aria-label={t!("web-tree")}>
             if props.open {
@@ -140,7 +135,7 @@ fn use_throttled(board: Rc<Board>, pause: u32) -> Rc<Board> {
 
 #[derive(Clone, PartialEq, Properties)]
 struct LineProps {
-    row: Row,
+    row: TreeRow,
     index: usize,
     at: bool,
     selected: bool,
@@ -177,17 +172,17 @@ fn name(item: &Item) -> String {
 
 /// Flattens the tree into rows: nodes with their Pods, unscheduled Pods, then the control plane. If
 /// `only_node` is set, only that node is expanded.
-fn rows(board: &Board, only_node: Option<&str>) -> Vec<Row> {
+fn rows(board: &Board, only_node: Option<&str>) -> Vec<TreeRow> {
     let mut out = Vec::new();
     let row =
-        |item: &Rc<Item>, level| Row { item: item.clone(), level, inside: 0, expanded: false };
+        |item: &Rc<Item>, level| TreeRow { item: item.clone(), level, inside: 0, expanded: false };
     for kind in [Kind::Node, Kind::Waiting] {
         for seat in board.children(None, kind) {
             let key = seat.item.key.as_str();
             let inner = [Kind::Pod, Kind::More, Kind::Kubelet, Kind::KubeProxy];
             let inner = || inner.into_iter().flat_map(|kind| board.children(Some(key), kind));
             let expanded = only_node.is_none_or(|node_key| node_key == key);
-            out.push(Row { inside: inner().count(), expanded, ..row(&seat.item, 1) });
+            out.push(TreeRow { inside: inner().count(), expanded, ..row(&seat.item, 1) });
             if expanded {
                 out.extend(inner().map(|seat| row(&seat.item, 2)));
             }
@@ -209,7 +204,7 @@ fn rows(board: &Board, only_node: Option<&str>) -> Vec<Row> {
 }
 
 /// Returns the row that a key press moves to from row `at`.
-fn step(rows: &[Row], at: usize, key: &str) -> Option<usize> {
+fn step(rows: &[TreeRow], at: usize, key: &str) -> Option<usize> {
     let row = rows.get(at)?;
     let to = match key {
         "ArrowDown" => at + 1,
@@ -231,7 +226,7 @@ mod tests {
 
     use super::*;
 
-    fn sample(only_node: Option<&str>) -> Vec<Row> {
+    fn sample(only_node: Option<&str>) -> Vec<TreeRow> {
         let state = |word: &str, note: &str| State {
             mark: StatusIcon::Ready,
             word: word.into(),

@@ -33,7 +33,7 @@ pub fn Resilience(props: &ResilienceProps) -> Html {
     // Replacing a part removes the focused button, so focus the one that takes its place.
     let focused = found(".resilience [id]:focus").map(|element| element.id());
     use_effect(move || {
-        let id = focused.filter(|_| found(".resilience :focus").is_none());
+        let id = if found(".resilience :focus").is_none() { focused } else { None };
         // Focusing fails only for an element that can't have the focus.
         let _ = id.and_then(|id| found(&format!("#{id}"))).map(|button| button.focus());
     });

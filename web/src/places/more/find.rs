@@ -59,7 +59,9 @@ pub fn Find(props: &FindProps) -> Html {
     let due = *entered && is_answered;
     let (chosen, take) = (results.get(*at).map(|result| result.target.clone()), go.clone());
     use_effect_with(due, move |due| {
-        chosen.into_iter().filter(|_| *due).for_each(|target| take.emit(target))
+        if *due && let Some(target) = chosen {
+            take.emit(target);
+        }
     });
     let oninput = {
         let (text, at, entered) = (text.setter(), at.setter(), entered.setter());

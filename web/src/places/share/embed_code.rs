@@ -143,9 +143,10 @@ pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
     bus.act.reform(move |_| {
         // The element has its own picture and text for a built-in scene.
         let code = scene_code(&here(), "scene", SCENES[scene], "");
-        let notice = match copy(&Cleared::without_run(code)) {
-            true => Notice::of(t!("present-embed-copied")),
-            false => Notice::bad(t!("present-embed-failed", name = SCENES[scene])),
+        let notice = if copy(&Cleared::without_run(code)) {
+            Notice::of(t!("present-embed-copied"))
+        } else {
+            Notice::bad(t!("present-embed-failed", name = SCENES[scene]))
         };
         Action::toast(notice)
     })

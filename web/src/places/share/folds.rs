@@ -68,7 +68,7 @@ pub fn Folds(props: &FoldsProps) -> Html {
     };
 
     // A figure or a class link has to open on its own.
-    let view = props.view.filter(|_| !gate.lacks_lesson);
+    let view = if gate.lacks_lesson { None } else { props.view };
     let part = match (*open, link.clone(), view) {
         (Some(Fold::Embed), Some(link), Some(view)) => {
             let board = (!share.from_start).then(|| share.board.clone());
@@ -83,7 +83,7 @@ pub fn Folds(props: &FoldsProps) -> Html {
         }
         (Some(Fold::QrCode), Some(link), _) => qr_section(&link),
         (Some(Fold::File), ..) => {
-            let decisions = gate.decisions.clone().filter(|_| props.is_current);
+            let decisions = if props.is_current { gate.decisions.clone() } else { None };
             share.file.clone().map(|file| file_section(file, decisions, &bus)).unwrap_or_default()
         }
         (Some(Fold::Contents), ..) => html! {

@@ -45,9 +45,11 @@ pub struct QrPath {
 impl QrPath {
     /// Encodes a link. Returns `None` if it's too long to scan.
     pub fn of(link: &Cleared) -> Option<QrPath> {
-        let code = QrCode::encode_text(link, QrCodeEcc::Low)
-            .ok()
-            .filter(|_| link.len() <= QR_LENGTH_MAX)?;
+        if link.len() > QR_LENGTH_MAX {
+            return None;
+        }
+
+        let code = QrCode::encode_text(link, QrCodeEcc::Low).ok()?;
         let size = code.size();
         let dark = (0..size).flat_map(|y| (0..size).map(move |x| (x, y)));
         let dark = dark.filter(|(x, y)| code.get_module(*x, *y));

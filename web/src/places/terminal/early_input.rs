@@ -30,7 +30,7 @@ pub fn use_early_input(is_open: bool) -> Queue {
 
         let early_field: HtmlTextAreaElement = property(&detail, "field").unchecked_into();
         let has_typed = lines.length() > 0 || !early_field.value().is_empty();
-        if let Some(field) = found("textarea#command").filter(|_| has_typed) {
+        if has_typed && let Some(field) = found("textarea#command") {
             Field::new(field.into()).continue_from(&unfinished, &early_field);
         }
 

@@ -20,7 +20,7 @@ const OWN_KEYS: &str = ".menu[open], .pager, .app.present, .scene-stage";
 
 /// Where a key was pressed.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-enum Place {
+enum KeyOrigin {
     #[default]
     Terminal,
     Timeline,
@@ -29,8 +29,8 @@ enum Place {
 
 /// The circumstances of a key press.
 #[derive(Clone, Copy, Default)]
-struct KeyContext {
-    place: Place,
+struct RedirectContext {
+    place: KeyOrigin,
     ctrl: bool,
     meta: bool,
     is_on_button: bool,
@@ -66,14 +66,14 @@ fn redirect(event: &KeyboardEvent, target: &Element, is_after_click: bool) {
     }
 
     let place = if is_in(".terminal") {
-        Place::Terminal
+        KeyOrigin::Terminal
     } else if is_in(".timeline") {
-        Place::Timeline
+        KeyOrigin::Timeline
     } else {
-        Place::Elsewhere
+        KeyOrigin::Elsewhere
     };
     let selection = web_sys::window().and_then(|window| window.get_selection().ok().flatten());
-    let context = KeyContext {
+    let context = RedirectContext {
         place,
         // Windows reports AltGr, which types characters, as Ctrl-Alt.
         ctrl: event.ctrl_key() && !event.alt_key(),
@@ -90,14 +90,14 @@ fn redirect(event: &KeyboardEvent, target: &Element, is_after_click: bool) {
 }
 
 /// Returns whether a key belongs to the input field. Those that scroll, copy or press a button don't.
-fn is_for_input(key: &str, context: KeyContext) -> bool {
-    let is_in_terminal = context.place == Place::Terminal;
+fn is_for_input(key: &str, context: RedirectContext) -> bool {
+    let is_in_terminal = context.place == KeyOrigin::Terminal;
     match key {
         "v" if is_in_terminal => true,
         _ if context.meta => false,
         "c" if context.ctrl => !context.has_selection,
         _ if context.ctrl => is_in_terminal && matches!(key, "d" | "l" | "p" | "r" | "u"),
-        "," | "." | "[" | "]" if context.place == Place::Timeline => false,
+        "," | "." | "[" | "]" if context.place == KeyOrigin::Timeline => false,
         // As a shortcut, it leads to the prompt too.
         "/" => is_in_terminal || context.has_input,
         "Enter" => is_in_terminal && !context.is_on_button,
@@ -111,7 +111,7 @@ fn is_for_input(key: &str, context: KeyContext) -> bool {
 mod tests {
     use super::*;
 
-    fn check(context: KeyContext, for_input: &[&str], for_output: &[&str]) {
+    fn check(context: RedirectContext, for_input: &[&str], for_output: &[&str]) {
         for key in for_input {
             assert!(is_for_input(key, context), "{key}");
         }
@@ -123,33 +123,34 @@ mod tests {
     #[test]
     fn text_is_typed_and_navigation_keys_scroll() {
         let scrolling = ["ArrowUp", "PageDown", "Home", " ", "Tab", "Shift"];
-        check(KeyContext::default(), &["l", "/", "ä", "Backspace", "Enter"], &scrolling);
+        check(RedirectContext::default(), &["l", "/", "ä", "Backspace", "Enter"], &scrolling);
     }
 
     #[test]
     fn after_a_click_letters_are_typed_and_playback_keys_stay() {
-        let diagram = KeyContext { place: Place::Elsewhere, ..KeyContext::default() };
+        let diagram = RedirectContext { place: KeyOrigin::Elsewhere, ..RedirectContext::default() };
         check(diagram, &["b", "p", "v", "3", "."], &[" ", "/", "Enter", "Escape", "ArrowLeft"]);
-        check(KeyContext { ctrl: true, ..diagram }, &["c"], &["k", "r", "v", "z"]);
-        check(KeyContext { place: Place::Timeline, ..diagram }, &["k"], &[".", "]"]);
+        check(RedirectContext { ctrl: true, ..diagram }, &["c"], &["k", "r", "v", "z"]);
+        check(RedirectContext { place: KeyOrigin::Timeline, ..diagram }, &["k"], &[".", "]"]);
     }
 
     #[test]
     fn space_continues_a_command() {
-        check(KeyContext { has_input: true, ..KeyContext::default() }, &[" "], &[]);
+        check(RedirectContext { has_input: true, ..RedirectContext::default() }, &[" "], &[]);
     }
 
     #[test]
     fn a_link_keeps_the_keys_that_press_it() {
-        let on_link = KeyContext { is_on_button: true, has_input: true, ..KeyContext::default() };
+        let on_link =
+            RedirectContext { is_on_button: true, has_input: true, ..RedirectContext::default() };
         check(on_link, &["l"], &["Enter", " "]);
     }
 
     #[test]
     fn ctrl_c_copies_a_selection_and_otherwise_interrupts() {
-        let ctrl = KeyContext { ctrl: true, ..KeyContext::default() };
+        let ctrl = RedirectContext { ctrl: true, ..RedirectContext::default() };
         check(ctrl, &["c", "d", "v"], &["a", "f", "k"]);
-        check(KeyContext { has_selection: true, ..ctrl }, &["v"], &["c"]);
-        check(KeyContext { meta: true, ..KeyContext::default() }, &["v"], &["c", "a"]);
+        check(RedirectContext { has_selection: true, ..ctrl }, &["v"], &["c"]);
+        check(RedirectContext { meta: true, ..RedirectContext::default() }, &["v"], &["c", "a"]);
     }
 }

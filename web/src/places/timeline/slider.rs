@@ -71,9 +71,12 @@ pub fn Slider(props: &SliderProps) -> Html {
         track.branches.iter().filter(|branch| branch.id != track.runs).map(|branch| branch.end);
     let latest = ends.max().unwrap_or(0).max(now);
     let first_action = track.branch(shown).and_then(|branch| branch.milestones.first());
-    let scale = zoom.unwrap_or_else(|| match props.is_scene {
-        true => Scale::of_scene(first_action.map(|milestone| milestone.at), latest),
-        false => Scale::whole(latest),
+    let scale = zoom.unwrap_or_else(|| {
+        if props.is_scene {
+            Scale::of_scene(first_action.map(|milestone| milestone.at), latest)
+        } else {
+            Scale::whole(latest)
+        }
     });
     let end = if shown == track.runs {
         now
@@ -81,10 +84,7 @@ pub fn Slider(props: &SliderProps) -> Html {
         track.branch(shown).map_or(now, |branch| branch.end)
     };
 
-    let time = {
-        let send = bus.send.clone();
-        Callback::from(move |command: TimeCommand| send.emit(Command::Time(command)))
-    };
+    let time = bus.send.reform(Command::Time);
     let point = |begins: bool| {
         let (frame, time, track) = (frame.clone(), time.clone(), track.clone());
         let (chosen, hover) = (chosen.clone(), hover.setter());
@@ -103,7 +103,7 @@ pub fn Slider(props: &SliderProps) -> Html {
             let row = f64::from(event.client_y()) - room.top();
             let selects = if begins { row >= room.height() - TIMES } else { chosen.is_some() };
             if has_ranges && (event.shift_key() || selects) {
-                let from = chosen.filter(|_| !begins).map_or(at, |(from, _)| from);
+                let from = if begins { at } else { chosen.map_or(at, |(from, _)| from) };
                 return chosen.set(Some((from, at)));
             }
             chosen.set(None);

@@ -16,13 +16,13 @@ pub enum Origin {
 
 /// A place in the diagram that shows a field, in pixels of the canvas.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shape {
+pub struct FieldShape {
     pub field: Field,
     pub area: Area,
     pub radius: f64,
 }
 
-impl Shape {
+impl FieldShape {
     /// Returns whether the shape stands for a whole object.
     pub fn is_whole(&self) -> bool {
         self.field.path == NAME
@@ -35,11 +35,11 @@ pub struct Highlights<'a> {
     /// The fields of the lines that the user points at, and of those that they have to match.
     lines: Vec<Field>,
     /// The shapes of those lines.
-    pub shapes: Vec<&'a Shape>,
+    pub shapes: Vec<&'a FieldShape>,
     /// The fields of the lines that don't match, wherever the user points.
     mismatched_lines: Vec<Field>,
     /// The shapes at both ends of those pairs.
-    pub mismatched_shapes: Vec<&'a Shape>,
+    pub mismatched_shapes: Vec<&'a FieldShape>,
     /// The line whose sentence is shown.
     pub described: Option<&'a ManifestLine>,
     /// The path of the subject's field that a shape shows, if the manifest has no line for it.
@@ -47,12 +47,12 @@ pub struct Highlights<'a> {
 }
 
 /// A line with its field.
-struct Line<'a> {
+struct FieldLine<'a> {
     field: Field,
     source: &'a ManifestLine,
 }
 
-impl Line<'_> {
+impl FieldLine<'_> {
     /// Returns the line's field, in its own object and in those that were made from it.
     fn fields(&self) -> impl Iterator<Item = &Field> {
         std::iter::once(&self.field).chain(&self.source.copies)
@@ -63,7 +63,7 @@ impl<'a> Highlights<'a> {
     /// Computes the highlights.
     pub fn of(
         manifest: &'a Manifest,
-        shapes: &'a [Shape],
+        shapes: &'a [FieldShape],
         pointed: Option<&'a (Origin, Field)>,
     ) -> Highlights<'a> {
         let lines = lines_of(manifest);
@@ -92,7 +92,13 @@ impl<'a> Highlights<'a> {
         highlights
     }
 
-    fn link(&mut self, lines: &[Line<'a>], shapes: &'a [Shape], origin: Origin, field: &Field) {
+    fn link(
+        &mut self,
+        lines: &[FieldLine<'a>],
+        shapes: &'a [FieldShape],
+        origin: Origin,
+        field: &Field,
+    ) {
         let mut own = lines_showing(lines, field);
         if own.is_empty() {
             // An object without lines, such as a selected Pod, leads to the lines that refer to it.
@@ -154,12 +160,12 @@ impl<'a> Highlights<'a> {
 }
 
 /// Returns the lines that have a field. A removed line describes the object no longer.
-fn lines_of(manifest: &Manifest) -> Vec<Line<'_>> {
+fn lines_of(manifest: &Manifest) -> Vec<FieldLine<'_>> {
     let mut lines = Vec::new();
     for document in &manifest.documents {
         for source in document.lines.iter().chain(&document.defaults) {
             if !source.path.is_empty() && source.change != Some(LineChange::Removed) {
-                lines.push(Line { field: Field::new(&document.key, &source.path), source });
+                lines.push(FieldLine { field: Field::new(&document.key, &source.path), source });
             }
         }
     }
@@ -167,8 +173,8 @@ fn lines_of(manifest: &Manifest) -> Vec<Line<'_>> {
 }
 
 /// Returns the lines of a field, or else the line that has it in flow style.
-fn lines_showing<'a, 'b>(lines: &'b [Line<'a>], field: &Field) -> Vec<&'b Line<'a>> {
-    let is_inside = |line: &&Line<'_>| line.fields().any(|it| field.contains(it));
+fn lines_showing<'a, 'b>(lines: &'b [FieldLine<'a>], field: &Field) -> Vec<&'b FieldLine<'a>> {
+    let is_inside = |line: &&FieldLine<'_>| line.fields().any(|it| field.contains(it));
     let mut found: Vec<_> = lines.iter().filter(is_inside).collect();
     if found.is_empty() {
         let around = lines.iter().filter(|line| line.fields().any(|it| it.contains(field)));
@@ -178,10 +184,14 @@ fn lines_showing<'a, 'b>(lines: &'b [Line<'a>], field: &Field) -> Vec<&'b Line<'
 }
 
 /// Adds the shapes of a field, or else the closest ones that include it. Returns whether there are any.
-fn add_shapes<'a>(found: &mut Vec<&'a Shape>, shapes: &'a [Shape], field: &Field) -> bool {
+fn add_shapes<'a>(
+    found: &mut Vec<&'a FieldShape>,
+    shapes: &'a [FieldShape],
+    field: &Field,
+) -> bool {
     let mut showing: Vec<_> = shapes.iter().filter(|shape| field.contains(&shape.field)).collect();
     if showing.is_empty() {
-        let depth = |shape: &&Shape| Field::steps(&shape.field.path).count();
+        let depth = |shape: &&FieldShape| Field::steps(&shape.field.path).count();
         showing.extend(shapes.iter().filter(|shape| shape.field.contains(field)));
         let deepest = showing.iter().map(depth).max();
         showing.retain(|shape| Some(depth(shape)) == deepest);
@@ -237,7 +247,7 @@ mod tests {
     }
 
     /// Returns a Service and its Deployment, and a diagram in which only one of two Pods has a chip.
-    fn example(fit: Fit) -> (Manifest, Vec<Shape>) {
+    fn example(fit: Fit) -> (Manifest, Vec<FieldShape>) {
         let labels = [&format!("{TEMPLATE}[app]"), LABEL, "pod-b metadata.labels[app]"];
         let selector =
             ManifestLine { partners: labels.map(field).into(), fit, ..Default::default() };
@@ -256,7 +266,7 @@ mod tests {
             ..Manifest::default()
         };
 
-        let shape = |(text, x)| Shape {
+        let shape = |(text, x)| FieldShape {
             field: field(text),
             area: Area { x: f64::from(x), ..Area::default() },
             radius: 0.0,
@@ -264,7 +274,7 @@ mod tests {
         (manifest, SHAPES.into_iter().zip(0..).map(shape).collect())
     }
 
-    fn indexes(shapes: &[&Shape]) -> Vec<usize> {
+    fn indexes(shapes: &[&FieldShape]) -> Vec<usize> {
         shapes.iter().map(|shape| shape.area.x as usize).collect()
     }
 

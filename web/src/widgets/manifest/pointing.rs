@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::highlights::{Origin, Shape};
+use super::highlights::{FieldShape, Origin};
 use crate::platform::dom::found;
 use crate::platform::window_events::{use_window_capture, use_window_event};
 
@@ -18,9 +18,9 @@ use crate::platform::window_events::{use_window_capture, use_window_event};
 const EDITOR: &str = ".rich";
 
 #[derive(Clone, PartialEq)]
-enum Target {
+enum PointerTarget {
     Line(Field),
-    Shape(Shape),
+    Shape(FieldShape),
     /// The index of a line, whose field changes during typing.
     EditorLine(usize),
 }
@@ -29,14 +29,14 @@ enum Target {
 #[hook]
 pub fn use_pointing(
     manifest: &Manifest,
-    shapes: &Rc<Vec<Shape>>,
-    selected: Option<&Shape>,
+    shapes: &Rc<Vec<FieldShape>>,
+    selected: Option<&FieldShape>,
 ) -> Option<(Origin, Field)> {
-    let hovered = use_state_eq(|| None::<Target>);
-    let held = use_state_eq(|| None::<Target>);
+    let hovered = use_state_eq(|| None::<PointerTarget>);
+    let held = use_state_eq(|| None::<PointerTarget>);
     let hold = {
         let (hovered, held) = (hovered.setter(), held.setter());
-        Callback::from(move |target: Option<Target>| {
+        Callback::from(move |target: Option<PointerTarget>| {
             hovered.set(None);
             held.set(target);
         })
@@ -78,11 +78,11 @@ pub fn use_pointing(
             }
             let target = target_of(&event, &current.borrow());
             match &target {
-                Some(Target::Shape(shape)) if shape.is_whole() || !is_tap.take() => {
+                Some(PointerTarget::Shape(shape)) if shape.is_whole() || !is_tap.take() => {
                     return held.set(None);
                 }
                 // A finger can't hover, and selecting the shape's object would replace the manifest.
-                Some(Target::Shape(_)) => event.stop_propagation(),
+                Some(PointerTarget::Shape(_)) => event.stop_propagation(),
                 _ => {}
             }
             hold.emit(target);
@@ -105,23 +105,23 @@ pub fn use_pointing(
     // The arrow keys can select a part of an object, such as a label or a container.
     let part = selected.filter(|shape| !shape.is_whole()).cloned();
     use_effect_with(part.as_ref().map(|shape| shape.field.clone()), move |_| {
-        hold.emit(part.map(Target::Shape))
+        hold.emit(part.map(PointerTarget::Shape))
     });
 
     match hovered.as_ref().or(held.as_ref())? {
-        Target::Line(field) => Some((Origin::Pane, field.clone())),
-        Target::Shape(shape) => Some((Origin::Diagram, shape.field.clone())),
-        Target::EditorLine(index) => {
+        PointerTarget::Line(field) => Some((Origin::Pane, field.clone())),
+        PointerTarget::Shape(shape) => Some((Origin::Diagram, shape.field.clone())),
+        PointerTarget::EditorLine(index) => {
             Some((Origin::Editor, manifest.editor_fields.get(*index)?.clone()?))
         }
     }
 }
 
 /// Returns the line of an event, or the smallest shape under its pointer or its handle.
-fn target_of(event: &Event, shapes: &[Shape]) -> Option<Target> {
+fn target_of(event: &Event, shapes: &[FieldShape]) -> Option<PointerTarget> {
     if let Some(line) = closest(event, "button.manifest-line") {
         let object = closest(event, "[data-object]")?.get_attribute("data-object")?;
-        return Some(Target::Line(Field { object, path: line.get_attribute("data-path")? }));
+        return Some(PointerTarget::Line(Field { object, path: line.get_attribute("data-path")? }));
     }
     if closest(event, ".canvas").is_none()
         || closest(event, ".handle-preview, .handle-backdrop").is_some()
@@ -143,7 +143,7 @@ fn target_of(event: &Event, shapes: &[Shape]) -> Option<Target> {
         |area: Area| (area.x..area.right()).contains(&x) && (area.y..area.bottom()).contains(&y);
     let under = shapes.iter().filter(|shape| is_under(shape.area));
     let smallest = under.min_by_key(|shape| (shape.area.w * shape.area.h) as u64);
-    smallest.cloned().map(Target::Shape)
+    smallest.cloned().map(PointerTarget::Shape)
 }
 
 fn closest(event: &Event, selector: &str) -> Option<Element> {
@@ -154,7 +154,7 @@ fn is_touch(event: &Event) -> bool {
     event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch")
 }
 
-fn editor_line(event: &Event) -> Option<Target> {
+fn editor_line(event: &Event) -> Option<PointerTarget> {
     let index = js_sys::Reflect::get(event, &"detail".into()).ok()?.as_f64()?;
-    Some(Target::EditorLine(index as usize))
+    Some(PointerTarget::EditorLine(index as usize))
 }

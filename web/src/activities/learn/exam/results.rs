@@ -117,7 +117,7 @@ fn use_grading(props: &ResultsProps, bus: &Bus) -> Option<Rc<ExamResults>> {
     let graded = props.results.as_ref().and_then(|results| Exam::parse(&results.exam));
     let graded = graded
         .filter(|graded| graded.began == exam.began && graded.tasks.len() == exam.tasks.len());
-    let results = props.results.clone().filter(|_| graded.is_some());
+    let results = if graded.is_some() { props.results.clone() } else { None };
 
     let send = bus.send.clone();
     use_effect_with((exam.began, graded, bus.language.clone()), move |(_, graded, language)| {
@@ -288,9 +288,10 @@ fn task_actions(
 }
 
 fn mark(passed: bool) -> Html {
-    let (class, label) = match passed {
-        true => ("check-mark done", t!("web-results-passed")),
-        false => ("check-mark stuck", t!("web-results-failed")),
+    let (class, label) = if passed {
+        ("check-mark done", t!("web-results-passed"))
+    } else {
+        ("check-mark stuck", t!("web-results-failed"))
     };
     html! { <i {class} role="img" aria-label={label}></i> }
 }

@@ -51,7 +51,11 @@ pub fn Animations(props: &AnimationsProps) -> Html {
         use_effect_with(
             (props.scene.w as u32, props.scene.h as u32, (props.zoom * 100.0) as u32),
             move |_| {
-                move || layer.cast::<Element>().iter().for_each(|layer| layer.set_inner_html(""))
+                move || {
+                    if let Some(layer) = layer.cast::<Element>() {
+                        layer.set_inner_html("");
+                    }
+                }
             },
         );
     }

@@ -74,7 +74,11 @@ pub fn Drawing(props: &DrawingProps) -> Html {
         Callback::from(move |event: MouseEvent| {
             let take = |key: Key| {
                 select.emit(key);
-                closer.iter().filter(|_| event.detail() == 2).for_each(|closer| closer.emit(()));
+                if event.detail() == 2
+                    && let Some(closer) = &closer
+                {
+                    closer.emit(());
+                }
             };
             if let Some((key, _)) = batched_item_at(&scene, &event) {
                 return take(key);
@@ -253,9 +257,10 @@ impl SceneDom {
         let fades =
             figures.len() <= LEAVING_MAX && layer.closest(".slides:not(.batched)")?.is_some();
         for gone in figures.into_values() {
-            match layer.next_element_sibling().filter(|_| fades) {
-                Some(leaving) => fade_out(gone.element, &leaving)?,
-                None => gone.element.remove(),
+            if fades && let Some(leaving) = layer.next_element_sibling() {
+                fade_out(gone.element, &leaving)?;
+            } else {
+                gone.element.remove();
             }
         }
 

@@ -27,7 +27,7 @@ use crate::places::diagram::picker;
 use crate::platform::dom::px;
 use button::HandleButton;
 use preview::Preview;
-use shown::{Change, Shown};
+use shown::{Change, ShownHandle};
 use slider::Slider;
 
 /// The ID of the preview, which describes the focused button.
@@ -53,7 +53,7 @@ pub struct HandlesProps {
 pub fn Handles(props: &HandlesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let layer = use_node_ref();
-    let shown = use_reducer_eq(Shown::default);
+    let shown = use_reducer_eq(ShownHandle::default);
     let knobs =
         use_memo((props.scene.clone(), props.zoom), |(scene, zoom)| in_pixels(scene, *zoom));
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);

@@ -58,7 +58,9 @@ pub fn MapGuide(props: &MapGuideProps) -> Html {
                 listener
             });
             move || {
-                frame.iter().for_each(|frame| frame.set_onscroll(None));
+                if let Some(frame) = &frame {
+                    frame.set_onscroll(None);
+                }
                 drop(listener);
             }
         });

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// The animation that was started last.
 #[derive(Clone, Copy, Default)]
-pub struct Playback {
+pub struct StartedAnimation {
     decision: Option<DecisionId>,
     /// The last step that is drawn, or `None` for all.
     last_step: Option<u8>,
@@ -16,14 +16,14 @@ pub struct Playback {
 
 /// Returns the animation of a decision that is drawn up to `last_step`.
 #[hook]
-pub fn use_playback(decision: Option<DecisionId>, last_step: Option<u8>) -> Playback {
-    let state = use_mut_ref(Playback::default);
+pub fn use_playback(decision: Option<DecisionId>, last_step: Option<u8>) -> StartedAnimation {
+    let state = use_mut_ref(StartedAnimation::default);
     let next = state.borrow().then(decision, last_step);
     state.replace(next);
     next
 }
 
-impl Playback {
+impl StartedAnimation {
     /// Returns the class that plays the decision. It alternates, because only a new animation name
     /// makes the browser start again.
     pub fn class(self) -> Option<&'static str> {
@@ -35,13 +35,13 @@ impl Playback {
         (self.first_step > 0).then(|| format!("--first-step: {}", self.first_step).into())
     }
 
-    fn then(self, decision: Option<DecisionId>, last_step: Option<u8>) -> Playback {
+    fn then(self, decision: Option<DecisionId>, last_step: Option<u8>) -> StartedAnimation {
         let first_step = match self.last_step {
             _ if self.decision != decision => 0,
             Some(held) if last_step.is_none_or(|step| step > held) => held + 1,
-            _ => return Playback { last_step, ..self },
+            _ => return StartedAnimation { last_step, ..self },
         };
-        Playback { decision, last_step, first_step, is_odd: !self.is_odd }
+        StartedAnimation { decision, last_step, first_step, is_odd: !self.is_odd }
     }
 }
 
@@ -51,7 +51,8 @@ mod tests {
 
     #[track_caller]
     fn check(before: Option<u8>, after: Option<u8>, restarts_at: Option<u8>) {
-        let playback = Playback { last_step: before, ..Playback::default() }.then(None, after);
+        let playback =
+            StartedAnimation { last_step: before, ..StartedAnimation::default() }.then(None, after);
         assert_eq!(playback.is_odd.then_some(playback.first_step), restarts_at);
     }
 

@@ -42,7 +42,7 @@ impl LastScale {
 
         // Asking the browser for `:hover` recalculates styles, and a crowded diagram has one scale anyway.
         let can_change = (1..BATCH_FROM).contains(&board.len());
-        let held = last.filter(|_| can_change && found(".stage .canvas:hover").is_some());
+        let held = if can_change && found(".stage .canvas:hover").is_some() { last } else { None };
 
         let lay_out = |size| scene_of(view, board, size);
         let held = held.map(|(.., scale)| (at_scale(size, scale, &lay_out), scale));

@@ -21,15 +21,15 @@ const STALLED_SECONDS: usize = 5;
 
 /// The size of both sides' charts, so that they can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Scale {
+pub struct ChartScale {
     /// The most requests in one second.
     busiest: u64,
 }
 
-impl Scale {
-    pub fn of(futures: &Futures) -> Scale {
+impl ChartScale {
+    pub fn of(futures: &Futures) -> ChartScale {
         let seconds = futures.sides.iter().flat_map(|side| &side.seconds);
-        Scale { busiest: seconds.map(|second| second.all).max().unwrap_or(0) }
+        ChartScale { busiest: seconds.map(|second| second.all).max().unwrap_or(0) }
     }
 
     fn rows(self) -> u64 {
@@ -48,7 +48,7 @@ pub struct TallyProps {
     pub requests: Requests,
     /// The requests of each of the latest seconds, oldest first.
     pub seconds: Vec<Requests>,
-    pub scale: Scale,
+    pub scale: ChartScale,
 }
 
 /// Renders the counts and the chart.
@@ -111,19 +111,20 @@ struct Chart {
 }
 
 impl Chart {
-    fn of(seconds: &[Requests], scale: Scale) -> Chart {
+    fn of(seconds: &[Requests], scale: ChartScale) -> Chart {
         let mut chart = Chart::default();
         for (column, second) in seconds.iter().enumerate() {
             let x = column as f64 * PITCH;
-            match scale.busiest > ROWS_MAX {
-                true => chart.add_bar(x, *second, scale),
-                false => chart.add_squares(x, *second, scale),
+            if scale.busiest > ROWS_MAX {
+                chart.add_bar(x, *second, scale)
+            } else {
+                chart.add_squares(x, *second, scale)
             }
         }
         chart
     }
 
-    fn add_squares(&mut self, x: f64, second: Requests, scale: Scale) {
+    fn add_squares(&mut self, x: f64, second: Requests, scale: ChartScale) {
         for request in 0..second.all {
             let y = (scale.rows() - 1 - request) as f64 * PITCH;
             if request >= second.lost {
@@ -137,7 +138,7 @@ impl Chart {
         }
     }
 
-    fn add_bar(&mut self, x: f64, second: Requests, scale: Scale) {
+    fn add_bar(&mut self, x: f64, second: Requests, scale: ChartScale) {
         let bottom = length(scale.rows());
         let height = |count: u64| bottom * count as f64 / scale.busiest as f64;
 
@@ -166,7 +167,7 @@ mod tests {
     /// Checks the numbers of answered boxes, failed boxes and crosses for seconds of `(all, lost)`.
     #[track_caller]
     fn check(seconds: &[(u64, u64)], expected: [usize; 3]) {
-        let scale = Scale { busiest: seconds.iter().map(|(all, _)| *all).max().unwrap() };
+        let scale = ChartScale { busiest: seconds.iter().map(|(all, _)| *all).max().unwrap() };
         let seconds: Vec<Requests> =
             seconds.iter().map(|&(all, lost)| Requests { all, lost }).collect();
 

@@ -14,13 +14,13 @@ use crate::platform::focus::focus;
 use crate::platform::menus::close_menus;
 
 /// A heading, and the views below it, each with the name of its picture.
-struct Section {
+struct GallerySection {
     title: Message,
     views: &'static [(Destination, &'static str)],
 }
 
-static SECTIONS: [Section; 3] = [
-    Section {
+static SECTIONS: [GallerySection; 3] = [
+    GallerySection {
         title: msg!("web-picker-components"),
         views: &[
             (Diagram(View::Cluster), "cluster"),
@@ -33,7 +33,7 @@ static SECTIONS: [Section; 3] = [
             (Diagram(View::KubeProxy), "kube-proxy"),
         ],
     },
-    Section {
+    GallerySection {
         title: msg!("web-picker-objects"),
         views: &[
             (Diagram(View::Labels), "labels"),
@@ -54,7 +54,7 @@ static SECTIONS: [Section; 3] = [
             (Diagram(View::Rbac), "rbac"),
         ],
     },
-    Section {
+    GallerySection {
         title: msg!("web-picker-overviews"),
         views: &[
             (Diagram(View::Application), "application"),
@@ -71,7 +71,7 @@ static SECTIONS: [Section; 3] = [
 
 /// Renders the pictures. They are one tab stop, and the arrow keys move among them.
 pub fn gallery(navigation: &Navigation, bus: &Bus) -> Html {
-    let section = |section: &Section| {
+    let section = |section: &GallerySection| {
         html! {
             <li>
                 <h2>{ section.title.text() }</h2>

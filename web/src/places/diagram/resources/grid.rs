@@ -44,7 +44,9 @@ pub fn Grid(props: &GridProps) -> Html {
     {
         let (frame, cursor) = (frame.clone(), cursor.setter());
         use_effect_with((listing.clone(), (*sort).clone()), move |_| {
-            frame.cast::<Element>().iter().for_each(|frame| frame.set_scroll_top(0));
+            if let Some(frame) = frame.cast::<Element>() {
+                frame.set_scroll_top(0);
+            }
             cursor.set(0);
         });
     }
@@ -74,7 +76,9 @@ pub fn Grid(props: &GridProps) -> Html {
             match (moved(&event.key(), at, page_rows, total), &active) {
                 (Some(to), _) => {
                     cursor.set(to);
-                    frame.cast::<Element>().iter().for_each(|frame| reveal(frame, to));
+                    if let Some(frame) = frame.cast::<Element>() {
+                        reveal(&frame, to);
+                    }
                 }
                 (None, Some(key)) if matches!(&*event.key(), "Enter" | " ") => {
                     open.emit((at, key.clone()))

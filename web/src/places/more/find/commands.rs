@@ -38,7 +38,7 @@ pub struct Available {
 }
 
 /// A command or a place.
-pub struct Entry {
+pub struct CommandEntry {
     /// Its label.
     pub name: String,
     /// What it is, or the menu that has it.
@@ -73,7 +73,7 @@ impl Available {
     }
 
     /// Returns the table, in the order in which Find lists it.
-    pub fn entries(&self) -> Vec<Entry> {
+    pub fn entries(&self) -> Vec<CommandEntry> {
         let mut table = Table::default();
         if !self.is_presenting {
             tabs(&mut table);
@@ -228,12 +228,12 @@ fn dialog(dialog: Dialog) -> Target {
 /// The entries so far, and the group of the next ones.
 #[derive(Default)]
 struct Table {
-    entries: Vec<Entry>,
+    entries: Vec<CommandEntry>,
     group: &'static str,
 }
 
 impl Table {
     fn add(&mut self, name: impl Into<String>, keywords: &'static str, target: Target) {
-        self.entries.push(Entry { name: name.into(), group: self.group, keywords, target });
+        self.entries.push(CommandEntry { name: name.into(), group: self.group, keywords, target });
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Choice, Found, Item, LessonCard, StatusIcon, View};
 
-use super::commands::{self, Available, Entry};
+use super::commands::{self, Available, CommandEntry};
 use super::target::Target;
 use crate::kit::about;
 use crate::kit::display::{kind, status};
@@ -122,7 +122,7 @@ impl Scope {
             (name != query, !name.starts_with(query))
         });
 
-        entries.into_iter().map(|Entry { name, group, target, .. }| SearchResult {
+        entries.into_iter().map(|CommandEntry { name, group, target, .. }| SearchResult {
             mark: StatusIcon::Plain,
             name,
             note: group.into(),

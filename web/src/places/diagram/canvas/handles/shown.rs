@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// The handle whose preview is shown.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Shown {
+pub struct ShownHandle {
     /// The handle's ID.
     pub id: Option<AttrValue>,
     /// Whether its field is open.
@@ -28,20 +28,22 @@ pub enum Change {
     Close,
 }
 
-impl Reducible for Shown {
+impl Reducible for ShownHandle {
     type Action = Change;
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
         match change {
-            Change::Edit(id) => Rc::new(Shown { id: Some(id), is_editing: true, closed: None }),
+            Change::Edit(id) => {
+                Rc::new(ShownHandle { id: Some(id), is_editing: true, closed: None })
+            }
             Change::Close => {
-                let closed = self.id.clone().filter(|_| self.is_editing);
-                Rc::new(Shown { closed, ..Shown::default() })
+                let closed = if self.is_editing { self.id.clone() } else { None };
+                Rc::new(ShownHandle { closed, ..ShownHandle::default() })
             }
             // An open field stays, although it takes the focus from its own button.
             _ if self.is_editing => self,
             Change::Enter(id) if self.closed.as_ref() == Some(&id) => self,
-            Change::Enter(id) => Rc::new(Shown { id: Some(id), ..Shown::default() }),
+            Change::Enter(id) => Rc::new(ShownHandle { id: Some(id), ..ShownHandle::default() }),
             Change::Leave(id) if self.id.as_ref().or(self.closed.as_ref()) == Some(&id) => {
                 Rc::default()
             }
@@ -55,7 +57,7 @@ mod tests {
     use super::*;
 
     fn check(changes: impl IntoIterator<Item = Change>, want: Option<&'static str>) {
-        let shown = changes.into_iter().fold(Rc::default(), Shown::reduce);
+        let shown = changes.into_iter().fold(Rc::default(), ShownHandle::reduce);
         assert_eq!(shown.id, want.map(AttrValue::from));
     }
 

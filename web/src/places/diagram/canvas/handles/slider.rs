@@ -40,7 +40,13 @@ pub fn Slider(props: &SliderProps) -> Html {
     {
         // A preview must not outlive its slider.
         let (moved, preview) = (moved.clone(), preview.clone());
-        use_effect_with((), move |()| move || moved.take().iter().for_each(|_| preview.emit(None)));
+        use_effect_with((), move |()| {
+            move || {
+                if moved.take().is_some() {
+                    preview.emit(None);
+                }
+            }
+        });
     }
 
     let current = moved.borrow().clone();
@@ -63,7 +69,7 @@ pub fn Slider(props: &SliderProps) -> Html {
         Callback::from(move |should_run: bool| {
             let Some(Moved { knob, to }) = moved.take() else { return };
             preview.emit(None);
-            if let Some(line) = command(&knob.handle, to, &namespace).filter(|_| should_run) {
+            if should_run && let Some(line) = command(&knob.handle, to, &namespace) {
                 bus.run.emit(line);
             }
             redraw.force_update();
