@@ -32,7 +32,7 @@ mod step;
 mod still;
 pub mod terminal;
 #[cfg(test)]
-mod test_support;
+mod testing;
 mod time;
 mod tour;
 mod track;

@@ -127,7 +127,7 @@ mod tests {
     use yew::Reducible;
 
     use super::*;
-    use crate::page::{Action, test_support};
+    use crate::page::{Action, testing};
 
     fn view(text: &str) -> Message {
         let tab = FileTab { path: "web.yaml".into(), is_edited: true };
@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn the_file_of_an_earlier_step_stays_open_without_taking_room() {
         let mut page = Page::default();
-        let first = *test_support::lesson("storage");
+        let first = *testing::lesson("storage");
         page.set_lesson(Some(first.clone().into()));
         page.receive(view("draft"));
         assert!(page.layout.has_editor);

@@ -116,7 +116,7 @@ mod tests {
     use protocol::Message;
 
     use super::*;
-    use crate::page::{LayoutAction, SideAction, test_support};
+    use crate::page::{LayoutAction, SideAction, testing};
 
     fn with_open_manifest() -> Page {
         let mut page = Page::default();
@@ -133,7 +133,7 @@ mod tests {
         let mut page = with_open_manifest();
         assert!(page.manifest().unwrap().content.is_some());
 
-        page.enter(Activity::Exam(test_support::lesson("storage").into()));
+        page.enter(Activity::Exam(testing::lesson("storage").into()));
         assert!(page.manifest().unwrap().content.is_none());
     }
 

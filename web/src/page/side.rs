@@ -208,7 +208,7 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::{Activity, StageAction, test_support};
+    use crate::page::{Activity, StageAction, testing};
 
     /// Checks the subject after an action, while the Jobs `worst` and `bad` have problems.
     fn check_subject(activity: Activity, before: &str, action: StageAction, after: &str) {
@@ -243,7 +243,7 @@ mod tests {
 
     #[test]
     fn a_problem_never_becomes_the_subject_unasked_or_in_an_exam() {
-        let lesson: Rc<protocol::LessonState> = Rc::from(test_support::lesson("job"));
+        let lesson: Rc<protocol::LessonState> = Rc::from(testing::lesson("job"));
         check_subject(
             Activity::Lesson(lesson.clone()),
             "fine",

@@ -6,7 +6,7 @@ use protocol::{
 
 use super::*;
 use crate::page::Activity;
-use crate::page::test_support::lesson;
+use crate::page::testing::lesson;
 
 const CAUSE: &str = "the selector is misspelled";
 const SYMPTOM: &str = "connection refused";

@@ -5,7 +5,7 @@ use protocol::{Futures, ProblemList, TimeMessage};
 use super::Tab::{Browser, Details, Diagram, Files, History, Terminal, Text};
 use super::*;
 use crate::page::terminal::screen::TerminalAction;
-use crate::page::test_support;
+use crate::page::testing;
 
 const TABS: [Tab; 7] = [Text, Diagram, Files, Browser, Details, History, Terminal];
 const WINDOWS: [WindowSize; 3] = [WindowSize::Wide, WindowSize::Medium, WindowSize::Phone];
@@ -15,11 +15,11 @@ fn playground() -> Activity {
 }
 
 fn lesson() -> Activity {
-    Activity::Lesson(test_support::lesson("job").into())
+    Activity::Lesson(testing::lesson("job").into())
 }
 
 fn exam() -> Activity {
-    Activity::Exam(test_support::lesson("job").into())
+    Activity::Exam(testing::lesson("job").into())
 }
 
 fn page(activity: Activity, window: WindowSize) -> Page {

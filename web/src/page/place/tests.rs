@@ -12,7 +12,7 @@ use protocol::{
 use yew::Reducible;
 
 use super::*;
-use crate::page::test_support::lesson;
+use crate::page::testing::lesson;
 use crate::page::{
     Action, Allowed, Arrangement, Diagnosis, DialogAction, LessonRules, Move, PresentAction,
     SimulatorAction,

@@ -14,20 +14,63 @@ struct Folder {
     layers: &'static [&'static [&'static str]],
 }
 
-const FOLDERS: &[Folder] = &[Folder {
-    path: "crates/page/session/src",
-    layers: &[
-        &["outbox", "observe"],
-        &["credentials"],
-        &["run"],
-        &["workspace", "browser"],
-        &["downloads", "terminal", "timeline"],
-        &["storage"],
-        &["activity", "import", "view"],
-        &["host"],
-        &["still"],
-    ],
-}];
+const FOLDERS: &[Folder] = &[
+    Folder {
+        path: "crates/page/session/src",
+        layers: &[
+            &["outbox", "observe"],
+            &["credentials"],
+            &["run"],
+            &["workspace", "browser"],
+            &["downloads", "terminal", "timeline"],
+            &["storage"],
+            &["activity", "import", "view"],
+            &["host"],
+            &["still"],
+        ],
+    },
+    Folder {
+        path: "web/src",
+        layers: &[
+            &["platform"],
+            &["kit"],
+            &["gate"],
+            &["worker"],
+            &["runs"],
+            &["page"],
+            &["operations"],
+            &["connection"],
+            &["widgets"],
+            &["places"],
+            &["activities"],
+            &["app"],
+            &["figure"],
+        ],
+    },
+    // A place of the screen uses no other. The app composes them.
+    Folder {
+        path: "web/src/places",
+        layers: &[&[
+            "browser",
+            "details",
+            "diagram",
+            "files",
+            "history",
+            "more",
+            "my_cluster",
+            "share",
+            "terminal",
+            "timeline",
+        ]],
+    },
+    Folder {
+        path: "web/src/activities",
+        layers: &[&["learn"], &["present"], &["tutorial"], &["author"], &["teach"]],
+    },
+];
+
+/// The interface text, which `i18n::catalog!` defines in a crate's root.
+const CATALOG: &str = "CATALOG";
 
 impl Folder {
     /// Returns the module of this folder that a file or another module belongs to.
@@ -67,7 +110,7 @@ pub fn check(path: &str, text: &str) -> Vec<Problem> {
                 Some(_) => messages
                     .push(format!("`{own}` may not use `{other}`, which isn't in a lower layer")),
                 // The crate's root re-exports items of any layer.
-                None if folder.path.ends_with("/src") && other.starts_with(char::is_uppercase) => {
+                None if folder.path.ends_with("/src") && other != CATALOG => {
                     messages.push(format!(
                         "use `{other}` from its own module, not from the crate's root"
                     ));
@@ -165,6 +208,14 @@ mod tests {
     #[test]
     fn the_modules_of_one_layer_are_independent() {
         check("terminal/past.rs", "use crate::timeline::Timeline;", &["timeline"]);
+    }
+
+    #[test]
+    fn a_place_uses_no_other_place() {
+        let uses = |code| super::check("web/src/places/details/heading.rs", code).len();
+        assert_eq!(uses("use crate::places::details::facts;\nuse crate::kit::icon;"), 0);
+        assert_eq!(uses("use crate::places::terminal::Terminal;"), 1);
+        assert_eq!(uses("use crate::activities::learn;"), 1);
     }
 
     #[test]
