@@ -79,14 +79,19 @@ impl Host {
     /// Boots the run that waits for downloads, if they have all arrived.
     #[inline(never)]
     pub(super) fn boot_downloaded(&mut self, wall: f64) {
-        let boots = self.boots;
         match self.downloads.advance_opening(&mut self.out) {
             Ok(None) => return,
             Ok(Some(ReadyRun::Assignment(start))) => return self.boot(&start, wall),
             Ok(Some(ReadyRun::Link(link))) => self.boot(&Start::Share(link), wall),
             Ok(Some(ReadyRun::Folder(folder))) => {
+                let boots_before = self.boots;
                 self.boot(&folder.start(), wall);
-                let (Some(run), true) = (&mut self.run, self.boots != boots) else { return };
+
+                // A refused start keeps the current run, which must not get the folder's files.
+                if self.boots == boots_before {
+                    return;
+                }
+                let Some(run) = &mut self.run else { return };
                 folder.clone_into(run, &mut self.state.workspace);
             }
             Err(reason) => {
@@ -232,10 +237,10 @@ impl Host {
         self.view.send_question(run, &mut self.out);
         self.out.request_refresh();
 
-        let pauses = run.take_opening_pause();
+        let starts_paused = run.take_opening_pause();
         self.with_terminal(|terminal| terminal.send_prompt());
         self.with_timeline(wall, |timeline| {
-            if pauses {
+            if starts_paused {
                 timeline.play(false);
             }
             // What the question is about may be over within seconds.

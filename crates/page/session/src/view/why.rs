@@ -35,16 +35,15 @@ pub(crate) fn explain_value(
     let links = run.past().why(run.cluster(), branch, &place);
     let first = links.first().ok_or(t!("provenance-unknown"))?;
 
-    let mut causes: Vec<Cause> = history::shown_links(&links)
-        .iter()
-        .flat_map(|link| {
-            let mut rows = lines(run.cluster(), link);
-            if let Some(row) = rows.iter_mut().find(|row| !row.said.is_empty()) {
-                row.decision = decision::behind(run, branch, link);
-            }
-            rows
-        })
-        .collect();
+    let mut causes: Vec<Cause> = Vec::new();
+    for link in history::shown_links(&links).iter() {
+        let mut rows = rows_of(run.cluster(), link);
+        // The decision goes with the first row that quotes a message or a command.
+        if let Some(row) = rows.iter_mut().find(|row| !row.said.is_empty()) {
+            row.decision = decision::behind(run, branch, link);
+        }
+        causes.extend(rows);
+    }
 
     let assumptions = history::assumptions_behind(run.cluster(), &links).into_iter();
     let unread = assumptions.filter(|(_, message)| api::unread::is_message(message));
@@ -108,7 +107,7 @@ fn title(cluster: &Cluster, asked: &FieldRef, first: &Link) -> String {
 
 /// Formats one entry of the causal chain: its write, the decision behind it and, for the last entry,
 /// the root cause and the result of the replay without it.
-fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
+fn rows_of(cluster: &Cluster, link: &Link) -> Vec<Cause> {
     let mut rows = Vec::new();
     let mut add = |at, text: String, said: String| {
         let about = Some(key_of(link.place.kind, &link.place.key));
@@ -123,20 +122,12 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
     };
 
     let change = describe_write(link);
-    if let Some(Observation { by, reason, message, is_reported }) = &link.evidence {
+    if let Some(observation) = &link.evidence {
         if link.verb != "decide" && !link.place.path.steps().is_empty() {
             add(link.at, change.clone(), String::new());
         }
-        let object = format!("{} {}", link.place.kind.kind, link.place.key.name);
-        let message = short(&Json::Str(message.clone()), MESSAGE_MAX);
-        let heading = if *is_reported {
-            t!("provenance-decided", actor = who(by), reason, object)
-        } else if reason.as_str() == "Waiting" {
-            t!("provenance-waited", actor = who(by), object)
-        } else {
-            t!("provenance-diagnosed", reason, object)
-        };
-        add(link.at, heading, message);
+        let message = short(&Json::Str(observation.message.clone()), MESSAGE_MAX);
+        add(link.at, describe_observation(link, observation), message);
         if !link.explanation.is_empty() {
             add(link.at, link.explanation.clone(), String::new());
         }
@@ -148,23 +139,43 @@ fn lines(cluster: &Cluster, link: &Link) -> Vec<Cause> {
     }
 
     let Some(end) = &link.end else { return rows };
-    let text = match (end.act, link.evidence.is_some()) {
-        (CauseKind::Command(_), false) => t!("provenance-cause-command", change),
-        (CauseKind::Command(_), true) => t!("provenance-then-command").into(),
-        (CauseKind::Fault(_), false) => t!("provenance-cause-fault", change),
-        (CauseKind::Fault(_), true) => t!("provenance-then-fault").into(),
-        (CauseKind::Timer, _) => t!("provenance-cause-timer", change),
-        (CauseKind::Restore, _) => t!("provenance-cause-restore", change),
-        (CauseKind::Start, _) => t!("provenance-cause-start", change),
-        (CauseKind::Absent, _) => return rows,
-        (CauseKind::Healthy, _) => t!("provenance-no-problem").into(),
-        (CauseKind::Inconclusive, _) => t!("provenance-inconclusive").into(),
-        (CauseKind::Unknown, _) => t!("provenance-cause-unknown").into(),
-    };
+    let Some(text) = describe_root_cause(link, &change) else { return rows };
     let wrote_secret = link.place.kind.kind == "Secret";
     let command = link.command().and_then(|number| quote(cluster, number, wrote_secret));
     add(end.at, text, command.unwrap_or_default());
     rows
+}
+
+/// Describes what a component reported or waited for, or else what was diagnosed.
+fn describe_observation(link: &Link, observation: &Observation) -> String {
+    let Observation { by, reason, is_reported, .. } = observation;
+    let object = format!("{} {}", link.place.kind.kind, link.place.key.name);
+    if *is_reported {
+        t!("provenance-decided", actor = who(by), reason, object)
+    } else if reason.as_str() == "Waiting" {
+        t!("provenance-waited", actor = who(by), object)
+    } else {
+        t!("provenance-diagnosed", reason, object)
+    }
+}
+
+/// Describes the root cause of the chain that ends at `link`, whose write is `change`. Returns
+/// `None` if there is nothing to add to the earlier rows.
+fn describe_root_cause(link: &Link, change: &str) -> Option<String> {
+    let has_evidence = link.evidence.is_some();
+    Some(match link.end.as_ref()?.act {
+        CauseKind::Command(_) if has_evidence => t!("provenance-then-command").into(),
+        CauseKind::Command(_) => t!("provenance-cause-command", change),
+        CauseKind::Fault(_) if has_evidence => t!("provenance-then-fault").into(),
+        CauseKind::Fault(_) => t!("provenance-cause-fault", change),
+        CauseKind::Timer => t!("provenance-cause-timer", change),
+        CauseKind::Restore => t!("provenance-cause-restore", change),
+        CauseKind::Start => t!("provenance-cause-start", change),
+        CauseKind::Absent => return None,
+        CauseKind::Healthy => t!("provenance-no-problem").into(),
+        CauseKind::Inconclusive => t!("provenance-inconclusive").into(),
+        CauseKind::Unknown => t!("provenance-cause-unknown").into(),
+    })
 }
 
 /// Describes the write behind an entry of the causal chain, as a sentence without the final period.
@@ -177,7 +188,9 @@ fn describe_write(link: &Link) -> String {
     } else {
         who(&link.who)
     };
-    let (field, value) = (field_of(link), shown_in(link, link.after.as_ref()));
+    let field = field_of(link);
+    let value = shown_in(link, link.after.as_ref());
+
     match (&link.before, &link.after) {
         _ if field.is_empty() => match link.verb {
             "create" => t!("provenance-created", actor, object),
@@ -221,14 +234,20 @@ fn field_of(link: &Link) -> String {
     {
         return condition.name().to_string();
     }
-    let outer = matches!(steps.first(), Some(Step::Field(name)) if steps.len() > 1 && matches!(name.as_str(), "spec" | "status" | "metadata"));
+
+    // The short name leaves out the top-level section.
+    let is_in_section = match steps {
+        [Step::Field(name), _, ..] => matches!(name.as_str(), "spec" | "status" | "metadata"),
+        _ => false,
+    };
     let path = link.place.path.to_string();
     match path.split_once('.') {
-        Some((_, inner)) if outer => inner.to_owned(),
+        Some((_, inner)) if is_in_section => inner.to_owned(),
         _ => path,
     }
 }
 
+/// Formats a value of the link's field.
 fn shown_in(link: &Link, value: Option<&Json>) -> String {
     shown(link.place.kind.kind, &link.place.path.to_string(), value)
 }

@@ -31,17 +31,36 @@ pub struct GridProps {
     pub selected: Option<Key>,
 }
 
+/// The order of the rows.
+#[derive(Clone, Default, PartialEq)]
+struct Sort {
+    /// The heading of the column to sort by. Empty for kubectl's order.
+    column: String,
+    is_descending: bool,
+}
+
+/// How a row is highlighted.
+#[derive(Clone, Copy)]
+struct Highlight {
+    /// Whether the keyboard's cursor is on the row.
+    is_active: bool,
+    /// Whether the row's object is the selected one.
+    is_selected: bool,
+}
+
 /// Renders the table, and keeps the worker's query in step with it.
 #[component]
 pub fn Grid(props: &GridProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let frame = use_node_ref();
     let page_rows = use_size(frame.clone(), false).h as u32 / ROW_PX;
-    let (first, cursor) = (use_state_eq(|| 0), use_state_eq(|| 0));
-    let sort = use_state(|| (String::new(), false));
+    let first_row = use_state_eq(|| 0_u32);
+    let cursor = use_state_eq(|| 0_u32);
+    let sort = use_state(Sort::default);
     let GridProps { listing, wide, table, selected } = props.clone();
-    let (sort_column, descending) = (*sort).clone();
+
     {
+        // Another listing or order starts at the top.
         let (frame, cursor) = (frame.clone(), cursor.setter());
         use_effect_with((listing.clone(), (*sort).clone()), move |_| {
             if let Some(frame) = frame.cast::<Element>() {
@@ -50,21 +69,35 @@ pub fn Grid(props: &GridProps) -> Html {
             cursor.set(0);
         });
     }
-    let (kind, count) = (listing.kind.clone(), page_rows + 3 * OVERSCAN);
-    use_query(ResourceQuery { listing, wide, sort_column, descending, first: *first, count }, &bus);
+
+    // The window starts one to two steps above the visible rows, so three steps leave one below.
+    let kind = listing.kind.clone();
+    let query = ResourceQuery {
+        listing,
+        wide,
+        sort_column: sort.column.clone(),
+        descending: sort.is_descending,
+        first: *first_row,
+        count: page_rows + 3 * OVERSCAN,
+    };
+    use_query(query, &bus);
     let onscroll = Callback::from(move |event: Event| {
-        let top = event.target_unchecked_into::<Element>().scroll_top().max(0) as u32 / ROW_PX;
-        first.set((top / OVERSCAN).saturating_sub(1) * OVERSCAN);
+        let top_row = event.target_unchecked_into::<Element>().scroll_top().max(0) as u32 / ROW_PX;
+        first_row.set((top_row / OVERSCAN).saturating_sub(1) * OVERSCAN);
     });
-    let at = (*cursor).min(table.total.saturating_sub(1));
-    let active = at.checked_sub(table.first).and_then(|row| table.rows.get(row as usize));
+
+    // The table may have shrunk, or the cursor's row may have scrolled out of the window.
+    let cursor_row = (*cursor).min(table.total.saturating_sub(1));
+    let active = cursor_row.checked_sub(table.first).and_then(|row| table.rows.get(row as usize));
+
     let open = {
         let (act, cursor) = (bus.act.clone(), cursor.setter());
-        Callback::from(move |(at, key): (u32, Key)| {
-            cursor.set(at);
+        Callback::from(move |(index, key): (u32, Key)| {
+            cursor.set(index);
             act.emit(Action::Side(SideAction::Open(key)));
         })
     };
+
     let onkeydown = {
         let (frame, open, total) = (frame.clone(), open.clone(), table.total);
         let active = active.map(|row| row.key.clone());
@@ -73,35 +106,43 @@ pub fn Grid(props: &GridProps) -> Html {
             if event.target_unchecked_into::<Element>().tag_name() != "TABLE" {
                 return;
             }
-            match (moved(&event.key(), at, page_rows, total), &active) {
-                (Some(to), _) => {
-                    cursor.set(to);
-                    if let Some(frame) = frame.cast::<Element>() {
-                        reveal(&frame, to);
-                    }
+
+            let pressed = event.key();
+            if let Some(row) = row_after_key(&pressed, cursor_row, page_rows, total) {
+                cursor.set(row);
+                if let Some(frame) = frame.cast::<Element>() {
+                    reveal(&frame, row);
                 }
-                (None, Some(key)) if matches!(&*event.key(), "Enter" | " ") => {
-                    open.emit((at, key.clone()))
-                }
-                _ => return,
+            } else if let Some(key) = &active
+                && matches!(pressed.as_str(), "Enter" | " ")
+            {
+                open.emit((cursor_row, key.clone()));
+            } else {
+                return;
             }
             event.prevent_default();
             event.stop_propagation();
         })
     };
+
     let rows = (table.first..).zip(&table.rows).map(|(index, row)| {
-        table_row(row, index, (index == at, selected.as_ref() == Some(&row.key)), &table, &open)
+        let highlight = Highlight {
+            is_active: index == cursor_row,
+            is_selected: selected.as_ref() == Some(&row.key),
+        };
+        table_row(row, index, highlight, &table, &open)
     });
-    let below = table.total.saturating_sub(table.first + table.rows.len() as u32);
+    let rows_below = table.total.saturating_sub(table.first + table.rows.len() as u32);
+
     html! {
         <div class="listed">
             <div class="rows" ref={frame} {onscroll}>
                 <table role="grid" tabindex="0" aria-label={kind} aria-rowcount={(table.total + 1).to_string()}
-                    aria-activedescendant={active.map(|_| format!("resource-{at}"))} {onkeydown}>
+                    aria-activedescendant={active.map(|_| format!("resource-{cursor_row}"))} {onkeydown}>
                     if !table.columns.is_empty() {
                         <thead><tr aria-rowindex="1">{ for table.columns.iter().map(|column| heading(column, &sort)) }</tr></thead>
                     }
-                    <tbody>{ spacer(table.first) }<>{ for rows }</>{ spacer(below) }</tbody>
+                    <tbody>{ spacer(table.first) }<>{ for rows }</>{ spacer(rows_below) }</tbody>
                 </table>
             </div>
             if table.error.is_empty() {
@@ -123,12 +164,12 @@ fn use_query(query: ResourceQuery, bus: &Bus) {
 }
 
 /// Returns the row that a navigation key moves to, or `None` for other keys.
-fn moved(key: &str, at: u32, page_rows: u32, total: u32) -> Option<u32> {
+fn row_after_key(key: &str, row: u32, page_rows: u32, total: u32) -> Option<u32> {
     let to = match key {
-        "ArrowUp" => at.saturating_sub(1),
-        "ArrowDown" => at + 1,
-        "PageUp" => at.saturating_sub(page_rows),
-        "PageDown" => at + page_rows,
+        "ArrowUp" => row.saturating_sub(1),
+        "ArrowDown" => row + 1,
+        "PageUp" => row.saturating_sub(page_rows),
+        "PageDown" => row + page_rows,
         "Home" => 0,
         "End" => total,
         _ => return None,
@@ -147,12 +188,15 @@ fn spacer(rows: u32) -> Html {
     html! { <tr aria-hidden="true" style={format!("height: {}px", rows * ROW_PX)}></tr> }
 }
 
-fn heading((name, width): &(String, u32), sort: &UseStateHandle<(String, bool)>) -> Html {
-    let descending = (sort.0 == *name).then_some(sort.1);
-    let (sort, next) = (sort.setter(), (name.clone(), descending == Some(false)));
+/// Renders a column's heading. A click sorts by that column, or reverses the order.
+fn heading((name, width): &(String, u32), sort: &UseStateHandle<Sort>) -> Html {
+    let is_sorted = sort.column == *name;
+    let direction = if sort.is_descending { "descending" } else { "ascending" };
+    let next = Sort { column: name.clone(), is_descending: is_sorted && !sort.is_descending };
+    let sort = sort.setter();
+
     html! {
-        <th scope="col" style={format!("--chars: {width}")}
-            aria-sort={descending.map(|is| if is { "descending" } else { "ascending" })}>
+        <th scope="col" style={format!("--chars: {width}")} aria-sort={is_sorted.then_some(direction)}>
             <button type="button" onclick={move |_| sort.set(next.clone())}>{ name }</button>
         </th>
     }
@@ -161,7 +205,7 @@ fn heading((name, width): &(String, u32), sort: &UseStateHandle<(String, bool)>)
 fn table_row(
     row: &ResourceRow,
     index: u32,
-    (is_active, is_selected): (bool, bool),
+    Highlight { is_active, is_selected }: Highlight,
     table: &ResourceTable,
     open: &Callback<(u32, Key)>,
 ) -> Html {
@@ -192,7 +236,8 @@ mod tests {
     #[test]
     fn navigation_stays_within_the_table() {
         let keys = ["ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"];
-        assert_eq!(keys.map(|key| moved(key, 5, 20, 22)), [4, 6, 0, 21, 0, 21].map(Some));
-        assert_eq!((moved("End", 0, 20, 0), moved("a", 0, 20, 9)), (Some(0), None));
+        assert_eq!(keys.map(|key| row_after_key(key, 5, 20, 22)), [4, 6, 0, 21, 0, 21].map(Some));
+        assert_eq!(row_after_key("End", 0, 20, 0), Some(0));
+        assert_eq!(row_after_key("a", 0, 20, 9), None);
     }
 }

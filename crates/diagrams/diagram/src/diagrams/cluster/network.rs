@@ -26,6 +26,22 @@ const SERVICE_W_MAX: f64 = 230.0;
 /// The width of the count of system Services, in a narrow and in a wide pane.
 const SYSTEM_W_NARROW: f64 = 68.0;
 const SYSTEM_W: f64 = 130.0;
+/// The width of the external clients, in a narrow and in a wide pane.
+const CLIENTS_W_NARROW: f64 = 76.0;
+const CLIENTS_W: f64 = 170.0;
+/// The width of the clients' icon with its margins. Their wire starts at its center.
+const CLIENTS_ICON_W: f64 = 28.0;
+const CLIENTS_RADIUS: f64 = 6.0;
+/// Beyond this height of the diagram, each `EXTRA_ROW_H` allows another row of Services.
+const ONE_ROW_H: f64 = 420.0;
+const EXTRA_ROW_H: f64 = 140.0;
+/// How far the load balancer's wire runs to the right of the nodes.
+const LOAD_BALANCER_MARGIN: f64 = 7.0;
+/// How far an uplink runs to the left of its node, if the nodes are stacked and if they aren't.
+const UPLINK_MARGIN_STACKED: f64 = 10.0;
+const UPLINK_MARGIN: f64 = 3.0;
+/// How far above a node's bottom edge such an uplink enters it.
+const UPLINK_ENTRY_H: f64 = 15.0;
 const SERVICE_RADIUS: f64 = 8.0;
 const GAP: f64 = 6.0;
 /// From this many nodes on, requests between two nodes take no special route.
@@ -65,7 +81,11 @@ impl<'a> Network<'a> {
         dimensions: &'a Dimensions,
     ) -> Network<'a> {
         let clients = board.item(EXTERNAL_CLIENT);
-        let clients_w = clients.map_or(0.0, |_| if area.is_narrow() { 76.0 } else { 170.0 });
+        let clients_w = match clients {
+            None => 0.0,
+            Some(_) if area.is_narrow() => CLIENTS_W_NARROW,
+            Some(_) => CLIENTS_W,
+        };
 
         let service_w = if area.is_narrow() { SERVICE_W_NARROW } else { SERVICE_W_MIN };
         let mut services = slots(board, None, &[Kind::Service]);
@@ -79,7 +99,7 @@ impl<'a> Network<'a> {
         let count = services.len().max(1);
         let columns =
             count_fitting(area.w - clients_w - system_w, service_w, GAP).max(2).min(count);
-        let rows_max = 1 + ((area.h - 420.0) / 140.0) as usize;
+        let rows_max = 1 + ((area.h - ONE_ROW_H) / EXTRA_ROW_H) as usize;
         let rows = count.div_ceil(columns).min(rows_max);
         Network { board, dimensions, clients, clients_w, services, system, system_w, columns, rows }
     }
@@ -107,34 +127,31 @@ impl<'a> Network<'a> {
             let (count, _) = count.split_right(system.width(count.w).min(count.w), 0.0);
             system.draw(scene, Area { h: self.dimensions.service_h, ..count });
         }
+
         // The cards are centered below the nodes, as far as their neighbors allow.
         let centered = area.inset(self.clients_w.max(self.system_w + GAP));
         if self.columns as f64 * (SERVICE_W_MAX + GAP) <= centered.w {
             services = Area { x: centered.x, w: centered.w, ..services };
         }
 
+        // The x of each wire that meets the line, which spans them all.
         let mut joints = Vec::new();
         let has_neighbors =
             uplinks.len() > 1 || self.clients.is_some() || !self.services.is_empty();
-        for (index, uplink) in uplinks.iter().enumerate() {
+        for uplink in &uplinks {
             if uplink.is_drawn && has_neighbors {
                 scene.painter().line(&uplink.points, "wire flush");
                 joints.push(uplink.points[0].0);
             }
-            for other in uplinks[index + 1..].iter().filter(|_| uplinks.len() < ROUTES_MAX) {
-                let points = uplink.points.iter().rev().chain(&other.points);
-                scene.route_only(
-                    &uplink.node.key,
-                    &other.node.key,
-                    &points.copied().collect::<Vec<_>>(),
-                );
-            }
+        }
+        if uplinks.len() < ROUTES_MAX {
+            route_between_nodes(scene, &uplinks);
         }
 
         if let Some(item) = self.clients {
             let area = Area { w: clients.w - GAP, h: self.dimensions.service_h, ..clients };
             draw_clients(scene, item, area);
-            joints.push(connect(scene, item, (area.x + 14.0, area.y), y, &uplinks));
+            joints.push(connect(scene, item, (area.x + CLIENTS_ICON_W / 2.0, area.y), y, &uplinks));
         }
         joints.extend(self.draw_services(scene, services, y, &uplinks));
 
@@ -143,7 +160,7 @@ impl<'a> Network<'a> {
         let mut line = vec![(left, y), (right, y)];
         if let Some((x, from_y)) = load_balancer {
             // The wire passes the nodes in the margin.
-            let aside = area.right() + 7.0;
+            let aside = area.right() + LOAD_BALANCER_MARGIN;
             line.extend([(aside, y), (aside, from_y), (x, from_y)]);
         }
         scene.painter().wire(&line, Look::Normal);
@@ -162,12 +179,15 @@ impl<'a> Network<'a> {
         let mut services = self.services.clone();
         let mut more = counted_by(self.board, "omitted/services", "Service", "");
 
+        // The button that counts hidden Services takes the last position.
         let is_crowded = more.hidden > 0 || services.iter().flatten().count() > positions;
         let hidden = cut(&mut services, positions - usize::from(is_crowded), &priority);
         let last = services.iter().flatten().next_back();
         for service in hidden {
             hide(&mut more, service);
-            last.inspect(|last| scene.stand_in(&service.key, &last.key));
+            if let Some(last) = last {
+                scene.stand_in(&service.key, &last.key);
+            }
         }
 
         let grid = area.centered(self.columns as f64 * (SERVICE_W_MAX + GAP) - GAP, area.h);
@@ -208,12 +228,24 @@ fn uplinks<'a>(nodes: &Nodes<'a>, area: Area, y: f64) -> Vec<Uplink<'a>> {
             // The buttons that count hidden nodes may be in between.
             vec![(tile.center_x(), y), (tile.center_x(), area.y)]
         } else {
-            let x = tile.x - if nodes.is_stacked { 10.0 } else { 3.0 };
-            vec![(x, y), (x, tile.bottom() - 15.0), (tile.x, tile.bottom() - 15.0)]
+            let margin = if nodes.is_stacked { UPLINK_MARGIN_STACKED } else { UPLINK_MARGIN };
+            let x = tile.x - margin;
+            let entry_y = tile.bottom() - UPLINK_ENTRY_H;
+            vec![(x, y), (x, entry_y), (tile.x, entry_y)]
         };
         Uplink { node, points, is_drawn: is_in_last_row || nodes.is_stacked }
     };
     nodes.boxes.iter().map(uplink).collect()
+}
+
+/// Registers a route for each pair of nodes: down one uplink, along the line, and up the other.
+fn route_between_nodes(scene: &mut Scene, uplinks: &[Uplink<'_>]) {
+    for (index, from) in uplinks.iter().enumerate() {
+        for to in &uplinks[index + 1..] {
+            let points: Vec<Point> = from.points.iter().rev().chain(&to.points).copied().collect();
+            scene.route_only(&from.node.key, &to.node.key, &points);
+        }
+    }
 }
 
 /// Draws a wire from an item up to the line, and registers its routes to the nodes. Returns its x.
@@ -240,16 +272,18 @@ fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
         _ => T12.quiet(),
     };
 
-    scene.item(item, [area.x, area.y, area.w, area.h, 6.0], "client", |painter| {
+    scene.item(item, [area.x, area.y, area.w, area.h, CLIENTS_RADIUS], "client", |painter| {
         let area = area.local();
-        let (icon, text) = area.split_left(28.0, 2.0);
+        let (icon, text) = area.split_left(CLIENTS_ICON_W, 2.0);
         let y = area.center_y();
-        painter.rounded(area, 6.0, "hit");
+        painter.rounded(area, CLIENTS_RADIUS, "hit");
         painter.icon((icon.center_x(), y), 24.0, "k-client");
 
-        match painter.label_if_fits((text.x, y + 7.5), text.w, &item.state.word, style) {
-            true => painter.label((text.x, y - 7.0), text.w, &item.label, T13.bold()),
-            false => painter.label((text.x, y), text.w, &item.label, style),
+        let has_rate = painter.label_if_fits((text.x, y + 7.5), text.w, &item.state.word, style);
+        if has_rate {
+            painter.label((text.x, y - 7.0), text.w, &item.label, T13.bold());
+        } else {
+            painter.label((text.x, y), text.w, &item.label, style);
         }
     });
 }
@@ -257,6 +291,7 @@ fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
 /// Draws a Service's name, and its problem or else its address.
 fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
     const ICON: f64 = 16.0;
+    const DETAIL_GAP: f64 = 8.0;
     const NAME: TextStyle = T13.bold();
 
     let has_problem = severity(service) > 0;
@@ -266,7 +301,9 @@ fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
     let name_w = width_of(&service.label, NAME);
     let (icon, mut text) = card.inset(8.0).split_left(ICON, 6.0);
     let problem = &service.state.word;
-    let is_two_lines = has_problem && name_w + 8.0 + width_of(problem, T12) > text.w;
+    let is_two_lines = has_problem && name_w + DETAIL_GAP + width_of(problem, T12) > text.w;
+
+    // The icon gives way to a long name or a second line.
     if width_of(&service.label, T12.bold()) <= text.w && !is_two_lines {
         painter.icon((icon.center_x(), y), ICON, "k-service");
     } else {
@@ -278,15 +315,12 @@ fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
         return painter.label((text.x, y + 6.0), text.w, problem, T12.ink(Ink::Failed));
     }
 
-    painter.name(
-        (text.x, y),
-        text.w,
-        &service.label,
-        if name_w <= text.w { NAME } else { T12.bold() },
-    );
+    let name_style = if name_w <= text.w { NAME } else { T12.bold() };
+    painter.name((text.x, y), text.w, &service.label, name_style);
+
     let (detail, style) = match &service.model {
         Model::ClusterService(model) if !has_problem => (&model.address, T12.quiet().right()),
         _ => (problem, T12.ink(Ink::Failed).right()),
     };
-    painter.label_if_fits((text.right(), y), text.w - name_w - 8.0, detail, style);
+    painter.label_if_fits((text.right(), y), text.w - name_w - DETAIL_GAP, detail, style);
 }

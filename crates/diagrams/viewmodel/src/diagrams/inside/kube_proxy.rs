@@ -44,6 +44,7 @@ struct Shown<'a> {
 pub fn draw(inside: &Inside<'_>) -> Picture {
     let scope = Scope::of_focus(inside);
     let preferred = scope.preferring(stopped_node(inside));
+
     let is_outdated = |decision: &Decision| {
         scope.find(decision).is_some_and(|connection| has_changed(inside, &connection))
     };
@@ -56,15 +57,19 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
 
     // A pinned request overrides the focus.
     let find = |decision| scope.find(decision).or_else(|| Scope::default().find(decision));
-    let last = chosen.as_deref().and_then(find);
-    let shown = match last.clone().map(|connection| Shown::passed(inside, connection)) {
+    let last_connection = chosen.as_deref().and_then(find);
+
+    // Rules that have changed since the connection give way to the present ones, unless it's pinned.
+    let passed = last_connection.clone().map(|connection| Shown::passed(inside, connection));
+    let shown = match passed {
         Some(shown) if shown.is_current || inside.pinned.is_some() => shown,
         outdated => Shown::present(inside, &preferred, outdated),
     };
 
-    let decision = chosen.clone().filter(|_| shown.connection.is_some());
+    let decision = if shown.connection.is_some() { chosen.clone() } else { None };
     let drift = Drift::of(inside, &shown);
-    let sending = sending(inside, &shown, chosen.as_deref().and_then(request_of), last.as_ref());
+    let sending =
+        sending(inside, &shown, chosen.as_deref().and_then(request_of), last_connection.as_ref());
     let client = client_item(inside, &shown, decision.as_deref(), sending);
     Picture {
         items: shown.items(inside, client, &drift),
@@ -97,6 +102,8 @@ impl<'a> Shown<'a> {
             .unwrap_or_else(|| Key::new("default", "kubernetes"));
         let service = world.get::<Service>(&key);
 
+        // The node is the first of: the scope's, the outdated connection's, and that of the Pod
+        // that Send would use.
         let client_node = || match Sending::to_service(inside, service?, None)?.sender {
             Sender::Pod(pod) if inside.focus("Pod").is_none() => Some(pod.spec.node_name.clone()),
             _ => None,
@@ -175,7 +182,10 @@ impl<'a> Shown<'a> {
             Some(SocketAddr::new(cluster_ip(service)?, port.port as u16).to_string())
         });
         Item {
-            facts: address.iter().map(|it| fact(t!("request-fact-address"), it)).collect(),
+            facts: address
+                .iter()
+                .map(|address| fact(t!("request-fact-address"), address))
+                .collect(),
             model: model(Part::Service(address.unwrap_or_default())),
             ..items::service(inside.cx.world, key)
         }
@@ -201,7 +211,10 @@ impl<'a> Shown<'a> {
     /// Creates the item for the rule that matches the destination.
     fn entry_item(&self) -> Item {
         let is_node_port = self.rules.entry.as_ref().is_some_and(|(_, rule)| {
-            !rule.matches.iter().any(|it| matches!(it, network::Match::Destination(..)))
+            !rule
+                .matches
+                .iter()
+                .any(|condition| matches!(condition, network::Match::Destination(..)))
         });
         let label = match (self.rules.action, self.to) {
             (Action::Tracked, _) => t!("proxy-entry-conntrack").into(),
@@ -212,7 +225,7 @@ impl<'a> Shown<'a> {
 
         let note = match self.rules.action {
             Action::Reject => t!("proxy-refusal-no-endpoints"),
-            Action::Drop if self.rules.is_commented("local endpoints") => {
+            Action::Drop if lacks_local_endpoints(&self.rules) => {
                 t!("proxy-refusal-no-local")
             }
             Action::Drop => t!("proxy-refusal-source"),
@@ -222,7 +235,12 @@ impl<'a> Shown<'a> {
         Item {
             spoken: t!("proxy-entry-spoken", rule = label),
             state: state(mark, note),
-            facts: self.rules.entry.iter().map(|(chain, it)| fact(chain, it.to_string())).collect(),
+            facts: self
+                .rules
+                .entry
+                .iter()
+                .map(|(chain, rule)| fact(chain, rule.to_string()))
+                .collect(),
             ..self.part("match", Kind::Rule, &label)
         }
     }
@@ -257,6 +275,12 @@ fn rules_on(
     tables.map(|tables| PortRules::on_node(&tables, to, protocol, preferred)).unwrap_or_default()
 }
 
+/// Returns whether a DROP rule is for a node without local endpoints, and not the firewall's. The
+/// rule's comment tells them apart, as it does in the output of `iptables-save`.
+fn lacks_local_endpoints(rules: &PortRules) -> bool {
+    rules.is_commented("local endpoints")
+}
+
 /// Returns whether the same packet would meet other rules now.
 fn has_changed(inside: &Inside<'_>, connection: &Connection<'_>) -> bool {
     let Connection { node, to, rules, .. } = connection;
@@ -265,7 +289,7 @@ fn has_changed(inside: &Inside<'_>, connection: &Connection<'_>) -> bool {
     }
 
     // An open connection ignores the rules, and the firewall's verdict depends on the source.
-    let is_firewall = rules.action == Action::Drop && !rules.is_commented("local endpoints");
+    let is_firewall = rules.action == Action::Drop && !lacks_local_endpoints(rules);
     if rules.action == Action::Tracked || is_firewall {
         return false;
     }
@@ -293,7 +317,10 @@ fn sending<'a>(
             && *last.node == shown.node
             && (service.is_none() || service == shown.service)
     });
-    let again = request.filter(|_| is_alike).and_then(|request| Sending::again(inside, request));
+    let again = match request {
+        Some(request) if is_alike => Sending::again(inside, request),
+        _ => None,
+    };
 
     let mut sending = again.or_else(|| {
         let service = inside.cx.world.get::<Service>(shown.service.as_ref()?)?;
