@@ -1,4 +1,4 @@
-// The header and what it opens. The tests of page/place.rs check where each door leads.
+// The header and what it opens. The tests of page/navigation.rs check where each door leads.
 
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

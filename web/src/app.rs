@@ -69,7 +69,7 @@ pub fn App() -> Html {
     unanswered::use_unanswered_commands(&page, &bus);
     let keyboard = keyboard::use_keyboard();
 
-    let side = &page.run.side;
+    let side = &page.run.details;
     let faults = faults::groups(
         &page.board(View::Cluster),
         side.selected.as_deref(),

@@ -148,7 +148,7 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
     html! {
         <>
             <h1 class="headline"><Symbol mark={answer.mark} /><span>{ &answer.text }</span></h1>
-            <Canvas {view} {board} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed} stop={None::<Stop>}
+            <Canvas {view} {board} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed} stop={None::<Stop>}
                 presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} waiting={page.waiting_text()}
                 manifest={page.manifest()} />
             if has_terminal || page.layout.shows_manifest {
@@ -173,7 +173,7 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
                 } else if !page.run.link_steps.is_empty() {
                     { deferred::html(|| html! { <ReplayButton steps={page.run.link_steps.clone()} now_s={page.run.time.at / 1_000_000} /> }) }
                 }
-                <span class={classes!("deeds", page.run.side.selected.is_none().then_some("help"))}>
+                <span class={classes!("deeds", page.run.details.selected.is_none().then_some("help"))}>
                     { for actions(page).iter().map(|action| action_button(action, bus)) }
                 </span>
                 <span class="space"></span>
@@ -208,14 +208,14 @@ fn editor(page: &Page, is_open: bool) -> Html {
 fn timeline(page: &Page) -> Html {
     html! {
         <Timeline at={page.run.time.at} clock={page.run.time.clock} look={page.run.time.look().cloned()} track={page.run.time.track.clone()} filter={page.filter}
-            selected={page.run.side.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} />
+            selected={page.run.details.selected.clone()} enabled={page.simulator.phase == Phase::Running} story={None} />
     }
 }
 
 /// Returns the actions for the selected object, or the suggested fixes if nothing is selected.
 /// Keeps at most two: the first (the most useful) and the last (the most destructive).
 fn actions(page: &Page) -> Vec<Action> {
-    let Some(key) = page.run.side.selected.as_deref() else {
+    let Some(key) = page.run.details.selected.as_deref() else {
         let help = page.board(page.view).answer.help.clone().into_iter().map(|help| Action {
             label: help.label,
             deed: UserAction::Run(help.line),
@@ -225,7 +225,7 @@ fn actions(page: &Page) -> Vec<Action> {
         });
         return first_and_last(help.collect());
     };
-    let seen = page.run.side.inspection.as_ref().filter(|seen| !seen.gone);
+    let seen = page.run.details.inspection.as_ref().filter(|seen| !seen.gone);
     let of_part = || page.item(key).map(|item| faults::of(&item)).unwrap_or_default();
     first_and_last(seen.map_or_else(of_part, |seen| seen.actions.clone()))
 }

@@ -5,10 +5,13 @@
 
 mod activity;
 mod author;
+mod browser;
 mod bus;
 mod class;
 mod conceal;
 mod destination;
+mod details;
+mod diagram_area;
 mod dialog;
 mod files;
 mod layout;
@@ -16,18 +19,16 @@ mod learn;
 mod lecture;
 mod manifest;
 mod messages;
+mod navigation;
 mod notice;
 mod notice_action;
 mod own_scene;
-mod place;
 mod present;
 mod run;
 mod saving;
 mod scene;
-mod side;
 mod simulator;
 mod sizes;
-mod stage;
 mod step;
 mod still;
 pub mod terminal;
@@ -36,7 +37,6 @@ mod testing;
 mod time;
 mod tour;
 mod track;
-mod traffic;
 mod tutorial;
 mod view_groups;
 mod visit;
@@ -49,31 +49,31 @@ use yew::Reducible;
 use crate::runs::saving_state::SavingState;
 pub use activity::{Activity, Allowed, Diagnosis, LessonRules};
 pub use author::AuthorState;
+pub use browser::BrowserState;
 pub use bus::{Bus, use_language};
 pub use class::ClassState;
 pub use destination::Destination;
+pub use details::{DetailsAction, DetailsState};
+pub use diagram_area::{DiagramAreaAction, show_all_resources};
 pub use dialog::{Dialog, DialogAction, DialogState, ShareState};
 pub use files::{Applied, Draft, EditorState};
 pub use layout::{Arrangement, Column, LayoutAction, LayoutState, Tab};
 pub use learn::LearnState;
 pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
 pub use manifest::{ManifestPlace, ShownManifest};
+pub use navigation::{NavigationAction, NavigationState, Request, Screen};
 pub use notice::{Notice, ToastAction, ToastState};
 pub use notice_action::NoticeAction;
-pub use place::{PlaceAction, PlaceState, Request, Screen};
 pub use present::{Overlay, PresentAction, PresentState};
 pub use run::{OpeningState, RunState};
 pub use saving::use_saving_state;
 pub use scene::{OutputPlace, Picture};
-pub use side::{SideAction, SideState};
 pub use simulator::{CrashLog, Phase, REPORTS_MAX, SimulatorAction, SimulatorState};
 pub use sizes::{Divider, Sizes, WindowSize, is_window_narrow, window_size};
-pub use stage::{StageAction, show_all_resources};
 pub use still::Still;
 use terminal::screen::{TerminalAction, TerminalScreen};
 pub use tour::{TOUR_SETTING, TOUR_TASKS, TourState};
 pub use track::{Filter, Scale, Track};
-pub use traffic::BrowserState;
 pub use tutorial::{TutorialAction, TutorialState};
 pub use view_groups::{diagram_for_digit, related_tabs};
 pub use visit::{Guest, Visit};
@@ -92,7 +92,7 @@ pub struct Page {
     /// What the user is doing.
     pub activity: Activity,
     /// The address.
-    pub place: PlaceState,
+    pub navigation: NavigationState,
     /// The current diagram.
     pub view: View,
     /// The grouping and coloring of the grid view.
@@ -129,7 +129,7 @@ impl Default for Page {
             opening: OpeningState::default(),
             saving: Rc::default(),
             activity: Activity::default(),
-            place: PlaceState::default(),
+            navigation: NavigationState::default(),
             view: View::Cluster,
             grid_options: GridOptions::default(),
             filter: Filter::default(),
@@ -161,15 +161,15 @@ pub enum Action {
     /// Sets the conditions of the lesson that is about to open.
     LessonRules(LessonRules),
     /// Changes the address.
-    Place(PlaceAction),
+    Navigation(NavigationAction),
     /// Goes to a screen.
     Screen(Screen),
     /// Selects an object, or clears the selection.
     Select(Option<Key>),
     /// Changes the view in the diagram area.
-    Stage(StageAction),
+    DiagramArea(DiagramAreaAction),
     /// Changes Details.
-    Side(SideAction),
+    Details(DetailsAction),
     /// Opens, closes or resizes a pane.
     Layout(LayoutAction),
     /// Opens or closes a dialog.
@@ -212,11 +212,11 @@ impl Reducible for Page {
             Action::Saving(saving) => page.set_saving(saving),
             Action::Guest(guest) => page.set_guest(guest),
             Action::LessonRules(rules) => page.run.lesson_rules = rules,
-            Action::Place(action) => page.apply_place(action),
+            Action::Navigation(action) => page.apply_place(action),
             Action::Screen(screen) => page.switch_screen(screen),
             Action::Select(key) => page.select(key),
-            Action::Stage(action) => page.apply_stage(action),
-            Action::Side(action) => page.apply_side(action),
+            Action::DiagramArea(action) => page.apply_stage(action),
+            Action::Details(action) => page.apply_side(action),
             Action::Layout(action) => page.apply_layout(action),
             Action::Dialog(action) => page.apply_dialog(action),
             Action::Toast(action) => page.toasts.apply(action),

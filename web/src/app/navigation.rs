@@ -1,4 +1,4 @@
-//! Connects the page's [place](crate::page::PlaceState) to the browser's address, history and title.
+//! Connects the page's [place](crate::page::NavigationState) to the browser's address, history and title.
 
 use i18n::t;
 use protocol::{Address, Mode, SceneAddress};
@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::activities::tutorial;
 use crate::operations::open_run;
 use crate::page::{
-    Action, Bus, DialogAction, Guest, Move, Notice, Page, Phase, PlaceAction, Position,
+    Action, Bus, DialogAction, Guest, Move, NavigationAction, Notice, Page, Phase, Position,
     PresentAction, Request,
 };
 use crate::platform::query::is_figure;
@@ -47,7 +47,7 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     });
 
     let handler_bus = bus.clone();
-    use_effect_with(page.place.requests.clone(), move |requests| {
+    use_effect_with(page.navigation.requests.clone(), move |requests| {
         requests.iter().for_each(|request| carry_out(request, &handler_bus));
     });
 
@@ -66,14 +66,14 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
 fn use_scene_origin(page: &Page, bus: &Bus) {
     const KEY: &str = "orrery:scene-origin";
 
-    let is_own_scene = SceneAddress::parse_own(&page.place.address.run).is_some();
+    let is_own_scene = SceneAddress::parse_own(&page.navigation.address.run).is_some();
     let act = bus.act.clone();
     use_effect_with((), move |()| {
         if is_own_scene && let Some(run) = storage(true).and_then(|tab| tab.get_item(KEY).ok()?) {
-            act.emit(Action::Place(PlaceAction::CameFrom(run)));
+            act.emit(Action::Navigation(NavigationAction::CameFrom(run)));
         }
     });
-    use_effect_with(is_own_scene.then(|| page.place.before_lecture.clone()), |origin| {
+    use_effect_with(is_own_scene.then(|| page.navigation.before_lecture.clone()), |origin| {
         if let (Some(run), Some(tab)) = (origin, storage(true)) {
             // If storage is full, Exit opens the default run.
             let _ = tab.set_item(KEY, run);
@@ -82,7 +82,7 @@ fn use_scene_origin(page: &Page, bus: &Bus) {
 }
 
 fn arrival() -> Action {
-    Action::Place(PlaceAction::Arrived(location::handled()))
+    Action::Navigation(NavigationAction::Arrived(location::handled()))
 }
 
 /// Returns the slide of the next address, if both addresses name slides of the same deck.
@@ -105,7 +105,7 @@ fn leave(previous: &Address, bus: &Bus) {
 fn refuse_unknown_run(bus: &Bus) {
     bus.visit.emit(None);
     bus.act.emit(Action::toast(Notice::bad(t!("web-notice-unknown-run"))));
-    bus.act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
+    bus.act.emit(Action::Navigation(NavigationAction::Refused(run_address::current_run())));
 }
 
 fn carry_out(request: &Request, bus: &Bus) {
@@ -124,10 +124,10 @@ fn carry_out(request: &Request, bus: &Bus) {
 #[hook]
 fn use_visits(page: &Page, bus: &Bus) {
     let is_ready = page.simulator.phase == Phase::Running
-        && !page.place.is_opening()
+        && !page.navigation.is_opening()
         && page.visit.is_none()
         && deferred::has(deferred::REST);
-    let mode = if is_ready { page.place.address.mode } else { None };
+    let mode = if is_ready { page.navigation.address.mode } else { None };
     let notes = page.activity.tutorial().filter(|notes| notes.is_loaded).cloned();
 
     let bus = bus.clone();
@@ -156,7 +156,7 @@ fn use_slide_position(page: &Page) {
     let lecture = &page.present.lecture;
     let position = lecture.is_from_notes.then(|| lecture.resumes_at.unwrap_or(lecture.position));
 
-    use_effect_with((position, page.place.address.mode), |(position, _)| {
+    use_effect_with((position, page.navigation.address.mode), |(position, _)| {
         if let Some(Position { slide, step, stage }) = *position
             && address().mode == Some(Mode::Slide(slide))
         {

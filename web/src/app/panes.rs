@@ -42,7 +42,7 @@ pub fn in_playground(page: &Page, render: impl FnOnce() -> Html) -> Html {
 
 fn needs_playground(page: &Page) -> bool {
     let awaits_scene = page.simulator.phase != Phase::Running
-        && page.place.address.run.starts_with(protocol::SCENE);
+        && page.navigation.address.run.starts_with(protocol::SCENE);
 
     deferred::has(deferred::PLAYGROUND)
         || (page.screen() != Screen::Present && !awaits_scene)
@@ -53,14 +53,14 @@ fn needs_playground(page: &Page) -> bool {
 /// Renders the reminder of a running exam, unless the exam's own timer is on screen.
 pub fn exam_banner(page: &Page) -> Html {
     let is_task = matches!(page.activity, Activity::Exam(_));
-    let is_copy = is_task && !page.run.lesson_rules.is_graded && !page.place.is_opening();
+    let is_copy = is_task && !page.run.lesson_rules.is_graded && !page.navigation.is_opening();
     if is_task && !is_copy && page.screen() == Screen::Learn {
         return Html::default();
     }
     if !deferred::has(deferred::REST) && !saved_exam::may_be_running() {
         return Html::default();
     }
-    deferred::html(|| html! { <ExamBanner address={page.place.address.clone()} {is_copy} /> })
+    deferred::html(|| html! { <ExamBanner address={page.navigation.address.clone()} {is_copy} /> })
 }
 
 /// Renders the header.
@@ -106,10 +106,10 @@ pub fn text(page: &Page, bus: &Bus) -> Html {
             html! { <Tutorial state={state.clone()} activity={page.terminal.tab().activity()} /> }
         }
         _ => html! {
-            <Learn address={page.place.address.clone()} allowed={page.allowed()}
+            <Learn address={page.navigation.address.clone()} allowed={page.allowed()}
                 course={page.learn.course.clone()} class={page.learn.class.clone()}
                 lessons={page.learn.lessons.clone()} lesson={activity.lesson().cloned()}
-                selected={page.run.side.selected.clone()} editor_file={page.editor_file()} solution={page.run.solution.clone()}
+                selected={page.run.details.selected.clone()} editor_file={page.editor_file()} solution={page.run.solution.clone()}
                 submission={page.run.submission.clone()} is_viewing={page.visit.is_some()} />
         },
     });
@@ -132,7 +132,7 @@ pub fn teach(page: &Page) -> Html {
 
 /// Renders the diagram area, with the controls that choose what it shows.
 pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
-    let (time, selected) = (&page.run.time, &page.run.side.selected);
+    let (time, selected) = (&page.run.time, &page.run.details.selected);
     let scene = page.tutorial_scene();
 
     html! {
@@ -165,7 +165,7 @@ pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
 
 /// Renders the diagram, or what takes its place.
 fn view(page: &Page, bus: &Bus) -> Html {
-    let (stage, selected) = (&page.run.stage, page.run.side.selected.clone());
+    let (stage, selected) = (&page.run.diagram_area, page.run.details.selected.clone());
 
     if let Some(listing) = stage.resources.clone() {
         return deferred::panel(
@@ -207,7 +207,7 @@ pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             { deferred::html_in(deferred::SCENE, || present::footer(page, faults, bus)) }
         } else if page.tutorial_scene().is_none() {
             { in_playground(page, || html! { <Timeline at={time.at} clock={time.clock} look={page.run.time.look().cloned()} track={time.track.clone()}
-                filter={page.filter} selected={page.run.side.selected.clone()}
+                filter={page.filter} selected={page.run.details.selected.clone()}
                 enabled={page.simulator.phase == Phase::Running} story={page.run.time.story().cloned()} /> }) }
         }
     }
@@ -216,7 +216,7 @@ pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
 /// Renders the open dialog.
 pub fn dialogs(page: &Page) -> Html {
     let dialogs = &page.dialogs;
-    let about = page.run.side.selected.as_deref().and_then(|key| page.item(key));
+    let about = page.run.details.selected.as_deref().and_then(|key| page.item(key));
     let scope = if dialogs.open == Some(Dialog::Find) { Scope::of(page) } else { Scope::default() };
 
     html! {

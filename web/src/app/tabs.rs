@@ -88,7 +88,7 @@ fn browser(page: &Page) -> Html {
 
     when_needed(page, Tab::Browser, || {
         // Without a diagnosis, a request has no hops that say what it came to.
-        let side = &page.run.side;
+        let side = &page.run.details;
         let subject = side.selected.clone().filter(|key| {
             (key.starts_with("service/") || key.starts_with("pod/"))
                 && !page.allowed().diagnosis.is_off()

@@ -43,7 +43,7 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
 
     // A scene has no Details, so a tap on an object must not download the worker's code for it.
     let inspects = page.activity.scene().is_none() || deferred::has(deferred::REST);
-    let selected = if inspects { page.run.side.selected.clone() } else { None };
+    let selected = if inspects { page.run.details.selected.clone() } else { None };
     let send = bus.send.clone();
     use_effect_with((is_running, selected), move |(is_running, selected)| {
         if *is_running {

@@ -13,7 +13,7 @@ use super::{Connection, send_to};
 use crate::gate;
 use crate::kit::display::moment;
 use crate::operations::{backup, lessons, remote, saved_exam, scene_link};
-use crate::page::{Action, Notice, NoticeAction, PlaceAction, SimulatorAction};
+use crate::page::{Action, NavigationAction, Notice, NoticeAction, SimulatorAction};
 use crate::platform::deferred;
 use crate::platform::query::{self, is_figure};
 use crate::runs::{location, run_address, saved_runs, stored_files};
@@ -64,7 +64,10 @@ impl Receiver {
             }
             Message::Scene(SceneMessage::Redirected(to)) => {
                 if let Some(from) = autosave.redirect(to) {
-                    act.emit(Action::Place(PlaceAction::Redirected { from, to: to.clone() }));
+                    act.emit(Action::Navigation(NavigationAction::Redirected {
+                        from,
+                        to: to.clone(),
+                    }));
                 }
             }
             // An embedded figure doesn't show the "Opened at" notice.
@@ -117,7 +120,9 @@ impl Receiver {
             Message::Refused { .. } => {
                 autosave.refused();
                 if !self.is_guest && !autosave.is_opening() {
-                    act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
+                    act.emit(Action::Navigation(NavigationAction::Refused(
+                        run_address::current_run(),
+                    )));
                 }
             }
             Message::Author(AuthorMessage::Draft(None)) => autosave.draft_closed(),
@@ -153,10 +158,12 @@ impl Receiver {
             act.emit(Action::Simulator(SimulatorAction::Replaced(id)));
         }
         if !self.is_guest {
-            act.emit(Action::Place(PlaceAction::Opened { is_latest: !autosave.is_opening() }));
+            act.emit(Action::Navigation(NavigationAction::Opened {
+                is_latest: !autosave.is_opening(),
+            }));
         }
         if autosave.is_fallback() {
-            act.emit(Action::Place(PlaceAction::Refused(run_address::current_run())));
+            act.emit(Action::Navigation(NavigationAction::Refused(run_address::current_run())));
         }
     }
 

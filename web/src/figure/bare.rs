@@ -56,7 +56,7 @@ pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
             if page.run.time.is_split() {
                 { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus, pane)) }
             } else {
-                <Canvas {view} {board} {emphasis} {pane} selected={page.run.side.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
+                <Canvas {view} {board} {emphasis} {pane} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
                     stop={None::<Stop>} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
             }
             { toasts(page, bus) }

@@ -7,8 +7,8 @@ use diagram::Board;
 use i18n::t;
 use protocol::{Command, FollowCommand, TimeCommand, View};
 
-use super::traffic::TrafficState;
-use super::{Allowed, Diagnosis, Page, SideState};
+use super::browser::RequestsState;
+use super::{Allowed, DetailsState, Diagnosis, Page};
 
 /// A board as components may see it, and what it was made from.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,9 +21,9 @@ pub(super) struct ShownBoard {
 /// The Browser tab as components may see it, and what that was made from.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct ShownTraffic {
-    source: TrafficState,
+    source: RequestsState,
     diagnosis: Diagnosis,
-    shown: TrafficState,
+    shown: RequestsState,
 }
 
 impl Diagnosis {
@@ -57,15 +57,15 @@ impl Page {
     }
 
     /// Returns the state of the Browser tab. Without a diagnosis, it has only what the client saw.
-    pub fn shown_traffic(&self) -> TrafficState {
-        let (source, diagnosis) = (&self.run.traffic, self.allowed().diagnosis);
-        match &self.run.stage.shown_traffic {
+    pub fn shown_traffic(&self) -> RequestsState {
+        let (source, diagnosis) = (&self.run.sent_requests, self.allowed().diagnosis);
+        match &self.run.diagram_area.shown_traffic {
             Some(prepared)
                 if prepared.diagnosis == diagnosis
                     && Rc::ptr_eq(&prepared.source.browser, &source.browser)
                     && Rc::ptr_eq(&prepared.source.traces, &source.traces) =>
             {
-                TrafficState { requests: source.requests, ..prepared.shown.clone() }
+                RequestsState { requests: source.requests, ..prepared.shown.clone() }
             }
             _ => conceal_traffic(source.clone(), diagnosis),
         }
@@ -74,16 +74,17 @@ impl Page {
     /// Prepares that tab, so that it isn't copied and concealed again for each frame.
     pub(super) fn prepare_traffic(&mut self) {
         let diagnosis = self.allowed().diagnosis;
-        self.run.stage.shown_traffic = (diagnosis != Diagnosis::Shown).then(|| ShownTraffic {
-            source: self.run.traffic.clone(),
-            diagnosis,
-            shown: self.shown_traffic(),
-        });
+        self.run.diagram_area.shown_traffic =
+            (diagnosis != Diagnosis::Shown).then(|| ShownTraffic {
+                source: self.run.sent_requests.clone(),
+                diagnosis,
+                shown: self.shown_traffic(),
+            });
     }
 
     /// Returns the state of Details. Without a diagnosis, it has no problems and no value's origin.
-    pub fn shown_side(&self) -> SideState {
-        let mut side = self.run.side.clone();
+    pub fn shown_side(&self) -> DetailsState {
+        let mut side = self.run.details.clone();
         if self.allowed().diagnosis.is_off() {
             side.problems = Rc::default();
             side.written = None;
@@ -94,7 +95,7 @@ impl Page {
     /// Returns a view's items, which are empty until the worker sends them.
     pub fn board(&self, view: View) -> Rc<Board> {
         self.run
-            .stage
+            .diagram_area
             .boards
             .get(&view)
             .map(|board| self.shown_board(view, board))
@@ -103,12 +104,12 @@ impl Page {
 
     /// Returns the current diagram's items in the compared branch or the other future.
     pub fn board_beside(&self) -> Rc<Board> {
-        self.shown_board(self.view, &self.run.stage.beside)
+        self.shown_board(self.view, &self.run.diagram_area.beside)
     }
 
     /// Prepares the boards on screen, so that one that hasn't changed isn't concealed again.
     pub(super) fn prepare_boards(&mut self) {
-        let stage = &self.run.stage;
+        let stage = &self.run.diagram_area;
         let own = [View::Cluster, self.view].map(|view| Some((view, stage.boards.get(&view)?)));
         let allowed = self.allowed();
 
@@ -119,7 +120,7 @@ impl Page {
                 prepared.push(ShownBoard { source: source.clone(), allowed, shown });
             }
         }
-        self.run.stage.shown = prepared;
+        self.run.diagram_area.shown = prepared;
     }
 
     fn shown_board(&self, view: View, source: &Rc<Board>) -> Rc<Board> {
@@ -128,7 +129,7 @@ impl Page {
         }
 
         let allowed = self.allowed();
-        let mut prepared = self.run.stage.shown.iter();
+        let mut prepared = self.run.diagram_area.shown.iter();
         match prepared.find(|it| Rc::ptr_eq(&it.source, source) && it.allowed == allowed) {
             Some(prepared) => prepared.shown.clone(),
             None => conceal(view, source, allowed),
@@ -151,7 +152,7 @@ fn conceal(view: View, source: &Rc<Board>, allowed: Allowed) -> Rc<Board> {
     board
 }
 
-fn conceal_traffic(mut traffic: TrafficState, diagnosis: Diagnosis) -> TrafficState {
+fn conceal_traffic(mut traffic: RequestsState, diagnosis: Diagnosis) -> RequestsState {
     if diagnosis != Diagnosis::Shown
         && let Some(web_page) = &mut Rc::make_mut(&mut traffic.browser).page
     {

@@ -3,7 +3,7 @@
 use i18n::t;
 use protocol::{TabPlace, View};
 
-use super::{Action, LayoutAction, Page, StageAction, stage};
+use super::{Action, DiagramAreaAction, LayoutAction, Page, diagram_area};
 use crate::kit::icon;
 
 /// A view that the user can open in the diagram area.
@@ -22,9 +22,9 @@ pub enum Destination {
 impl Destination {
     /// Returns the view that is currently open.
     pub fn of(page: &Page) -> Destination {
-        if page.run.stage.resources.is_some() {
+        if page.run.diagram_area.resources.is_some() {
             Destination::Resources
-        } else if page.run.stage.shows_resilience {
+        } else if page.run.diagram_area.shows_resilience {
             Destination::Resilience
         } else {
             Destination::Diagram(page.view)
@@ -124,9 +124,9 @@ impl Destination {
     /// Returns the action that opens the destination.
     pub fn action(self) -> Action {
         match self {
-            Destination::Diagram(view) => Action::Stage(StageAction::Show(view)),
-            Destination::Resources => stage::show_all_resources("Pod"),
-            Destination::Resilience => Action::Stage(StageAction::Resilience),
+            Destination::Diagram(view) => Action::DiagramArea(DiagramAreaAction::Show(view)),
+            Destination::Resources => diagram_area::show_all_resources("Pod"),
+            Destination::Resilience => Action::DiagramArea(DiagramAreaAction::Resilience),
             Destination::ObjectTree => Action::Layout(LayoutAction::ObjectTree(true)),
         }
     }

@@ -210,14 +210,14 @@ impl Page {
 
     /// Returns whether the diagram's place holds two futures, a comparison or the resilience test.
     fn view_takes_window(&self) -> bool {
-        self.run.time.is_split() || self.run.stage.shows_resilience
+        self.run.time.is_split() || self.run.diagram_area.shows_resilience
     }
 
     /// Returns whether Details lies over a part of the diagram, because it has no place beside it.
     pub fn details_floats(&self) -> bool {
         let shares_place = matches!(self.arrangement(), Arrangement::Exam | Arrangement::Phone);
         let is_from_diagram =
-            self.layout.behind_details == Tab::Diagram && self.run.side.selected.is_some();
+            self.layout.behind_details == Tab::Diagram && self.run.details.selected.is_some();
 
         self.layout.tab == Tab::Details
             && (self.expanded() == Some(Column::Diagram) || shares_place && is_from_diagram)

@@ -31,7 +31,7 @@ impl Page {
     pub(super) fn open_course(&mut self, course: Course) {
         self.learn.course = Some(Rc::new(course));
         // A site's own course can arrive after the user has chosen a lesson.
-        if self.activity == Activity::Playground && !self.place.is_opening() {
+        if self.activity == Activity::Playground && !self.navigation.is_opening() {
             self.switch_screen(Screen::Lessons);
         }
     }

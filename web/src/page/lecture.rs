@@ -338,7 +338,7 @@ impl Page {
     pub(super) fn open_scene(&mut self, address: SceneAddress) {
         self.enter(Activity::Lecture(SceneRun { address, status: SceneStatus::default() }));
         self.present.lecture.opened(address);
-        self.place.finish_opening();
+        self.navigation.finish_opening();
     }
 
     pub(super) fn scene_changed(&mut self, message: SceneMessage) {

@@ -59,8 +59,8 @@ impl Page {
         let has_editor = self.layout.has_editor && self.shows(Tab::Files);
         let is_open = match place {
             ManifestPlace::BesideDiagram => self.layout.shows_manifest,
-            ManifestPlace::Details => self.run.side.shows_manifest,
-            ManifestPlace::HiddenDetails => self.run.side.shows_manifest && has_editor,
+            ManifestPlace::Details => self.run.details.shows_manifest,
+            ManifestPlace::HiddenDetails => self.run.details.shows_manifest && has_editor,
         };
         Some(ShownManifest {
             is_open,
@@ -84,7 +84,7 @@ impl Page {
     }
 
     fn has_manifest(&self, place: ManifestPlace) -> bool {
-        let side = &self.run.side;
+        let side = &self.run.details;
         let is_figure = place == ManifestPlace::BesideDiagram;
         if !is_figure && side.selected.is_some() {
             return side.inspection.as_ref().is_some_and(|inspection| !inspection.gone);
@@ -102,7 +102,8 @@ impl Page {
     fn is_current(&self, manifest: &Manifest, place: ManifestPlace) -> bool {
         let query = &manifest.query;
         query.hides_causes == self.allowed().diagnosis.is_off()
-            && (place == ManifestPlace::BesideDiagram || query.selected == self.run.side.selected)
+            && (place == ManifestPlace::BesideDiagram
+                || query.selected == self.run.details.selected)
     }
 
     pub(super) fn toggle_manifest(&mut self) {
@@ -116,14 +117,14 @@ mod tests {
     use protocol::Message;
 
     use super::*;
-    use crate::page::{LayoutAction, SideAction, testing};
+    use crate::page::{DetailsAction, LayoutAction, testing};
 
     fn with_open_manifest() -> Page {
         let mut page = Page::default();
         page.open_run(None, None);
         page.show(View::Service);
-        page.apply_side(SideAction::Problems);
-        page.apply_side(SideAction::ShowManifest);
+        page.apply_side(DetailsAction::Problems);
+        page.apply_side(DetailsAction::ShowManifest);
         page.receive(Message::Manifest(Box::default()));
         page
     }

@@ -38,13 +38,13 @@ impl Page {
             Message::OpenResources => self.open_resources(),
             // An example's button has already set the subject.
             Message::Subject(_) if self.is_adding_example() => {}
-            Message::Subject(subject) => self.run.stage.subject = subject,
-            Message::Resources(table) => self.run.stage.table = Rc::new(*table),
+            Message::Subject(subject) => self.run.diagram_area.subject = subject,
+            Message::Resources(table) => self.run.diagram_area.table = Rc::new(*table),
             Message::Manifest(manifest) => self.run.manifest = Some(manifest.into()),
             Message::Resilience(message) => self.resilience_changed(message),
 
             Message::Inspection(inspection) => self.set_inspection(*inspection),
-            Message::Problems(problems) => self.run.side.set_problems(problems),
+            Message::Problems(problems) => self.run.details.set_problems(problems),
 
             Message::Terminal(message) => self.terminal_changed(message),
             Message::Changed { line, number, at } => self.cluster_changed(line, number, at),
@@ -62,9 +62,10 @@ impl Page {
             }
             Message::WebPage(web_page) => self.show_web_page(*web_page),
             Message::SuggestedUrl(url) => {
-                Rc::make_mut(&mut self.run.traffic.browser).suggested_url = url.map(Into::into);
+                Rc::make_mut(&mut self.run.sent_requests.browser).suggested_url =
+                    url.map(Into::into);
             }
-            Message::Trace(trace) => self.run.traffic.add_trace(*trace),
+            Message::Trace(trace) => self.run.sent_requests.add_trace(*trace),
 
             Message::Found(found) => self.dialogs.found = Some(Rc::new(found)),
             // The worker's handle gives this to the gate.
@@ -76,7 +77,7 @@ impl Page {
             Message::Lesson(lesson) => {
                 self.set_lesson(lesson.map(Rc::from));
                 self.mark_goals();
-                self.place.finish_opening();
+                self.navigation.finish_opening();
             }
             Message::Solution(solution) => self.run.solution = Some(Rc::new(solution)),
             Message::Scene(message) => self.scene_changed(message),
@@ -101,11 +102,11 @@ impl Page {
         let is_drawn = frame.progress.is_none() && !frame.views.is_empty();
         frame.at = self.run.scene.advance(frame.at, is_drawn);
 
-        self.run.stage.apply_frame(&frame);
+        self.run.diagram_area.apply_frame(&frame);
         self.mark_goals();
         self.mark_differences();
 
-        self.run.traffic.requests = frame.requests;
+        self.run.sent_requests.requests = frame.requests;
         // The events up to the first diagram are the run's past, so a screen reader doesn't get them.
         if self.run.has_diagram {
             self.simulator.logged += frame.log.len() as u32;
@@ -122,7 +123,7 @@ impl Page {
         {
             self.reveal(Tab::Terminal);
             if let Some(about) = new.about.clone() {
-                self.run.side.selected = Some(about);
+                self.run.details.selected = Some(about);
             }
         }
         self.question = question.map(Rc::new);

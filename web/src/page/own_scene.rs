@@ -33,7 +33,7 @@ mod tests {
     use protocol::{Address, SceneMessage, SceneOutline, StepOutline};
 
     use super::*;
-    use crate::page::{Move, Page, PlaceAction, PresentAction, Request, Screen};
+    use crate::page::{Move, NavigationAction, Page, PresentAction, Request, Screen};
 
     const LINK: &str = "#13.abc.x";
     const ADDRESS: &str = "#scene/13.abc.x";
@@ -41,19 +41,19 @@ mod tests {
     /// Returns a page that has followed a scene's share link from the run `#own/1`.
     fn opened() -> Page {
         let mut page = Page::default();
-        page.apply_place(PlaceAction::Arrived(Address::of_run("#own/1")));
-        page.apply_place(PlaceAction::Opened { is_latest: true });
+        page.apply_place(NavigationAction::Arrived(Address::of_run("#own/1")));
+        page.apply_place(NavigationAction::Opened { is_latest: true });
         page.open_run(None, None);
 
-        page.apply_place(PlaceAction::Arrived(Address::of_run(LINK)));
-        page.apply_place(PlaceAction::Arrived(Address::of_run(ADDRESS)));
-        page.apply_place(PlaceAction::Redirected { from: LINK.into(), to: ADDRESS.into() });
+        page.apply_place(NavigationAction::Arrived(Address::of_run(LINK)));
+        page.apply_place(NavigationAction::Arrived(Address::of_run(ADDRESS)));
+        page.apply_place(NavigationAction::Redirected { from: LINK.into(), to: ADDRESS.into() });
 
         let mut scenes = vec![SceneOutline::default(); FIRST_OWN_SCENE];
         let steps = vec![StepOutline::default(); 2];
         scenes.push(SceneOutline { link: LINK.into(), steps, ..SceneOutline::default() });
         page.scene_changed(SceneMessage::Outline(scenes));
-        page.apply_place(PlaceAction::Opened { is_latest: true });
+        page.apply_place(NavigationAction::Opened { is_latest: true });
         page.open_run(None, Some(SceneAddress::start_of(FIRST_OWN_SCENE)));
         page
     }
@@ -64,7 +64,7 @@ mod tests {
         assert_eq!(page.present.lecture.target(Move::Previous), None);
 
         page.apply_present(PresentAction::Move(Move::Next));
-        assert_eq!(page.place.address.run, format!("{ADDRESS}/2"));
+        assert_eq!(page.navigation.address.run, format!("{ADDRESS}/2"));
         assert_eq!(page.present.lecture.target(Move::Next), None);
     }
 
@@ -72,6 +72,6 @@ mod tests {
     fn exit_returns_to_the_run_before_the_link() {
         let mut page = opened();
         page.switch_screen(Screen::Play);
-        assert_eq!(page.place.requests, [Request::Push(Address::of_run("#own/1"))]);
+        assert_eq!(page.navigation.requests, [Request::Push(Address::of_run("#own/1"))]);
     }
 }

@@ -102,14 +102,14 @@ impl Page {
         let Some(named) = self.present.presentation.now() else { return false };
         self.present.moved
             || self.view != named.view
-            || self.run.side.selected.is_some()
+            || self.run.details.selected.is_some()
             || self.run.time.story().is_some()
     }
 
     pub(super) fn apply_present(&mut self, action: PresentAction) {
         match action {
             PresentAction::Move(movement)
-                if self.lecture().is_some() && !self.place.is_opening() =>
+                if self.lecture().is_some() && !self.navigation.is_opening() =>
             {
                 self.present.still = None;
                 // A slide's text opens no stage, which would close them.
@@ -128,10 +128,10 @@ impl Page {
             PresentAction::Still(Some(still)) => self.continue_from(still),
             PresentAction::Still(None) => self.present.still = None,
             PresentAction::Arrange(arrangement) => {
-                if let Some(board) = self.run.stage.boards.get_mut(&self.view) {
+                if let Some(board) = self.run.diagram_area.boards.get_mut(&self.view) {
                     Rc::make_mut(board).arrange(&arrangement);
                 }
-                Rc::make_mut(&mut self.run.stage.beside).arrange(&arrangement);
+                Rc::make_mut(&mut self.run.diagram_area.beside).arrange(&arrangement);
             }
             PresentAction::Deck(deck, position) => {
                 self.present.lecture.use_notes(deck, position);
@@ -170,9 +170,9 @@ impl Page {
         self.present.spotlight = false;
 
         self.show_step(protocol::Subscription::new(bookmark.view, bookmark.focus));
-        self.run.stage.return_to_diagram();
-        self.run.side.selected = None;
-        self.run.side.inspection = None;
+        self.run.diagram_area.return_to_diagram();
+        self.run.details.selected = None;
+        self.run.details.inspection = None;
     }
 
     fn bookmark_now(&mut self) {
@@ -196,7 +196,7 @@ impl Page {
         let view = self.view;
         let name = default_bookmark_name(&self.run.time.track, branch, at);
         let name = self.present.presentation.distinct_name(name, at);
-        let stage = &self.run.stage;
+        let stage = &self.run.diagram_area;
         let shown = stage.subject.key.as_ref().and_then(|_| self.board(view).focus.clone());
         Bookmark {
             branch,

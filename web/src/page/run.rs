@@ -5,12 +5,12 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Micros, Milestone, Moment, SceneAddress, Subscription};
 
+use super::browser::RequestsState;
+use super::diagram_area::DiagramAreaState;
 use super::notice_action::NoticeAction;
 use super::scene::SceneState;
-use super::stage::StageState;
 use super::time::TimeState;
-use super::traffic::TrafficState;
-use super::{Activity, Applied, LessonRules, Notice, Page, Phase, SideState, saving};
+use super::{Activity, Applied, DetailsState, LessonRules, Notice, Page, Phase, saving};
 use crate::kit::display;
 use crate::runs::presentation::Presentation;
 
@@ -21,17 +21,17 @@ pub struct RunState {
     /// The clock, the branches and their events.
     pub time: TimeState,
     /// The diagrams' items, and the views that can replace a diagram.
-    pub stage: StageState,
+    pub diagram_area: DiagramAreaState,
     /// The open stage of a scene.
     pub(super) scene: SceneState,
     /// The selection and the cluster's problems.
-    pub side: SideState,
+    pub details: DetailsState,
     /// The contents of the manifest. Components use [`Page::manifest`].
     pub(super) manifest: Option<Rc<protocol::Manifest>>,
     /// The command of the handle that the user is about to use.
     pub(super) previewed_command: Option<yew::AttrValue>,
     /// The Browser tab.
-    pub traffic: TrafficState,
+    pub sent_requests: RequestsState,
     /// The result of the editor's last apply.
     pub applied: Option<Rc<Applied>>,
     /// The ID of the editor's last change, for its Follow button.
@@ -73,7 +73,7 @@ impl Page {
         let transition = scene.map(|address| self.transition_to(address));
         self.toasts.keep_output_offer();
         if self.simulator.phase == Phase::Running {
-            let link = if self.place.is_opening() { &self.place.address.run } else { "" };
+            let link = if self.navigation.is_opening() { &self.navigation.address.run } else { "" };
             self.present.presentation = Rc::new(Presentation::of_link(link));
             self.toasts.leave_run();
             Rc::make_mut(&mut self.terminal).clear_all();
@@ -89,7 +89,7 @@ impl Page {
         self.run.has_welcome = std::mem::take(&mut self.opening.is_default);
         self.editor.files = Rc::default();
         if let (Some(old), Some(new)) = (self.activity.scene(), scene) {
-            self.run.stage.carry_over(previous.stage, old.address.scene == new.scene);
+            self.run.diagram_area.carry_over(previous.diagram_area, old.address.scene == new.scene);
         }
         match (scene, &self.activity) {
             (Some(address), _) => self.open_scene(address),

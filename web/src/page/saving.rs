@@ -26,7 +26,7 @@ impl Page {
         let is_in_worker = run.is_open
             && self.allowed().saving
             && self.simulator.phase == Phase::Running
-            && !self.place.is_opening();
+            && !self.navigation.is_opening();
         Some(Notice::bad(text).with(NoticeAction::SaveFile { id: run.id.clone(), is_in_worker }))
     }
 

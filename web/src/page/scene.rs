@@ -141,7 +141,7 @@ impl Page {
     }
 
     fn diagram_and_focus(&self) -> (View, Option<Key>) {
-        (self.view, self.run.stage.focus.get(&self.view).cloned())
+        (self.view, self.run.diagram_area.focus.get(&self.view).cloned())
     }
 
     fn shows_stage_diagram(&self) -> bool {
@@ -185,9 +185,9 @@ impl Page {
         self.present.close_panels();
         self.select(None);
 
-        self.run.stage.return_to_diagram();
-        self.run.stage.focus.clear();
-        self.run.stage.subject = Subject::default();
+        self.run.diagram_area.return_to_diagram();
+        self.run.diagram_area.focus.clear();
+        self.run.diagram_area.subject = Subject::default();
         if let Some(show) = show {
             self.show_step(show);
         }
@@ -249,7 +249,7 @@ mod tests {
         assert_eq!(go(&mut page, Move::Next), Some(SceneCommand::Play(address(0, 1))));
         assert_eq!(go(&mut page, Move::Next), Some(SceneCommand::Play(address(1, 0))));
         assert_eq!(go(&mut page, Move::Previous), Some(SceneCommand::Restore(address(0, 1))));
-        assert_eq!(page.place.address.run, "#scene/1/1/2");
+        assert_eq!(page.navigation.address.run, "#scene/1/1/2");
     }
 
     #[test]
@@ -262,7 +262,7 @@ mod tests {
         page.continue_scene(address(0, 1), None);
         assert_eq!(emphasized_start(&page), Some(20));
         assert_eq!(page.present.lecture.request, None);
-        assert_eq!(page.run.side.selected, None);
+        assert_eq!(page.run.details.selected, None);
     }
 
     #[test]

@@ -87,7 +87,7 @@ impl Page {
                 ..Default::default()
             },
             tour: old.tour,
-            place: old.place,
+            navigation: old.navigation,
             visit: old.visit,
             ..Page::default()
         };

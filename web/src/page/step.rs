@@ -70,7 +70,7 @@ impl Page {
 
     fn open_step(&mut self, has_file: bool) {
         self.layout.has_opened_step = true;
-        self.run.stage.return_to_diagram();
+        self.run.diagram_area.return_to_diagram();
         if self.is_authoring() {
             return;
         }

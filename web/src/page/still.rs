@@ -86,7 +86,7 @@ mod tests {
         let mut page = page();
         page.continue_from(still(1));
         assert_eq!(page.present.lecture.request, Some(SceneCommand::Restore(still(1).address)));
-        assert_eq!(page.place.address.run, "#scene/1/1/2");
+        assert_eq!(page.navigation.address.run, "#scene/1/1/2");
 
         page.open_run(None, Some(still(1).address));
         page.run.scene.advance(15, true);

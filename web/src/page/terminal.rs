@@ -153,7 +153,7 @@ mod tests {
     use protocol::View;
 
     use super::*;
-    use crate::page::{Column, LayoutAction, StageAction, ToastAction};
+    use crate::page::{Column, DiagramAreaAction, LayoutAction, ToastAction};
     use crate::places::terminal::shown_command;
 
     /// Runs a command that prints `text` and exits with `code`, or else waits for input.
@@ -303,7 +303,10 @@ mod tests {
     fn adding_an_example_keeps_its_diagram_in_view() {
         let mut page = Page { view: View::Ingress, ..with_expanded_diagram() };
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl apply".into() });
-        page.apply_stage(StageAction::FocusExample(View::Ingress, "ingress/shop/store".into()));
+        page.apply_stage(DiagramAreaAction::FocusExample(
+            View::Ingress,
+            "ingress/shop/store".into(),
+        ));
         run(&mut page, "a created\nb created\nc created\n", Some(0));
         page.show_new_workloads();
 

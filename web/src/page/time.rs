@@ -176,10 +176,10 @@ impl Page {
         if discriminant(&next) != discriminant(&self.run.time.beside) {
             // Two futures keep their second diagram while a time before their fork is displayed.
             if self.run.time.compared().is_some() {
-                self.run.stage.beside = Rc::default();
+                self.run.diagram_area.beside = Rc::default();
             }
             if next != Beside::None {
-                self.run.stage.return_to_diagram();
+                self.run.diagram_area.return_to_diagram();
             }
             match &next {
                 // The answer's buttons and commands are in the terminal's pane.
@@ -191,8 +191,8 @@ impl Page {
         }
 
         // Highlight the first difference in both diagrams.
-        if let (Beside::Branch(compared), None) = (&next, &self.run.side.selected) {
-            self.run.side.selected = compared.first.as_ref().map(|(_, key, _)| key.clone());
+        if let (Beside::Branch(compared), None) = (&next, &self.run.details.selected) {
+            self.run.details.selected = compared.first.as_ref().map(|(_, key, _)| key.clone());
         }
 
         self.run.time.beside = next;

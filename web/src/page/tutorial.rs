@@ -139,7 +139,7 @@ impl Page {
                 tutorial.set_text(*text);
                 // The user has dropped the notes that a page covers.
                 if is_revised && self.screen().covers_cluster() {
-                    self.place.push_mode(None);
+                    self.navigation.push_mode(None);
                 }
             }
             TutorialMessage::Image(path, url) => {

@@ -67,7 +67,7 @@ pub struct Visit {
 impl Page {
     /// Begins a visit, or ends it for `None`.
     pub(super) fn set_guest(&mut self, guest: Option<Guest>) {
-        let (place, draft) = (self.place.clone(), self.editor.draft.clone());
+        let (place, draft) = (self.navigation.clone(), self.editor.draft.clone());
         let saving = self.saving.clone();
         if let Some(visit) = self.visit.take() {
             *self = Rc::unwrap_or_clone(visit.home);
@@ -94,11 +94,11 @@ impl Page {
             self.visit = Some(Visit { guest, mode, home });
         }
 
-        self.place = place;
+        self.navigation = place;
         self.saving = saving;
         self.editor.draft = draft;
         if self.visit.is_none() {
-            self.place.end_visit();
+            self.navigation.end_visit();
         }
     }
 }

@@ -21,7 +21,7 @@ use protocol::{Item, Key, View};
 use yew::prelude::*;
 
 use crate::kit::display::KindName;
-use crate::page::{Bus, Page, ShownManifest, SideState, Tab};
+use crate::page::{Bus, DetailsState, Page, ShownManifest, Tab};
 use crate::platform::dom::found;
 use crate::platform::focus::DETAILS;
 use crate::widgets::manifest::is_reading_manifest;
@@ -36,7 +36,7 @@ use tour::{Tour, TourProps};
 #[derive(Clone, PartialEq, Properties)]
 pub struct DetailsProps {
     /// The selection and the cluster's problems.
-    side: SideState,
+    side: DetailsState,
     /// The selected item of the diagram.
     item: Option<Rc<Item>>,
     /// Whether another diagram shows the selection better.
@@ -82,7 +82,7 @@ impl DetailsProps {
 /// Returns the key and the title of the object that the diagram is about.
 fn subject(page: &Page) -> Option<(Key, String)> {
     let board = page.board(page.view);
-    let key = board.focus.as_ref().or(page.run.stage.subject.key.as_ref())?;
+    let key = board.focus.as_ref().or(page.run.diagram_area.subject.key.as_ref())?;
     View::fitting(key)?;
 
     let item = board.item(key)?;
@@ -152,7 +152,7 @@ fn overview(props: &DetailsProps, bus: &Bus) -> (Heading, Html) {
 
 /// Starts each selection at the top of its page, or at its manifest if the user was reading one.
 #[hook]
-fn use_start_of_page(side: &SideState) {
+fn use_start_of_page(side: &DetailsState) {
     // During the first render of a selection, the document still has the previous page.
     let was_reading = *use_memo(side.selected.clone(), |_| is_reading_manifest());
     let stays_in_manifest = was_reading && side.shows_manifest;

@@ -17,7 +17,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::page::{Action, Applied, Bus, LayoutAction, Notice, PlaceAction, Tab};
+use crate::page::{Action, Applied, Bus, LayoutAction, NavigationAction, Notice, Tab};
 use crate::widgets::follow::Follow;
 use crate::widgets::prompt::KeyRow;
 
@@ -193,7 +193,7 @@ fn message(id: String) -> String {
 pub fn read_as_tutorial(bus: &Bus, path: String) -> Callback<MouseEvent> {
     let bus = bus.clone();
     Callback::from(move |_| {
-        bus.act.emit(Action::Place(PlaceAction::ReadHere));
+        bus.act.emit(Action::Navigation(NavigationAction::ReadHere));
         bus.send.emit(Command::Tutorial(TutorialCommand::Open(path.clone())));
     })
 }

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::platform::dom;
 use crate::platform::focus::{self, focus};
 
@@ -48,7 +48,7 @@ pub fn Follow(props: &FollowProps) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         ask(&bus, what);
         if let Some(view) = view {
-            bus.act.emit(Action::Stage(StageAction::Show(view)));
+            bus.act.emit(Action::DiagramArea(DiagramAreaAction::Show(view)));
         }
     });
     html! {

@@ -50,11 +50,11 @@ pub fn toasts(page: &Page, bus: &Bus) -> Html {
 
 /// Returns whether the run or the panels that follow a scene, which downloads neither, are on their way.
 fn is_leaving_scene(page: &Page) -> bool {
-    let awaits_run = page.place.is_opening() && page.activity.scene().is_some();
+    let awaits_run = page.navigation.is_opening() && page.activity.scene().is_some();
     let awaits_panels = page.screen() == Screen::Play && !deferred::has(deferred::PLAYGROUND);
 
     (awaits_run || awaits_panels)
-        && !page.place.address.run.starts_with(protocol::SCENE)
+        && !page.navigation.address.run.starts_with(protocol::SCENE)
         && !query::is_figure()
 }
 

@@ -11,7 +11,9 @@ use crate::kit::display::{SPEEDS, minutes, moment, speed};
 use crate::kit::icon::{self, icon};
 use crate::kit::select::Select;
 use crate::operations::sharing;
-use crate::page::{Action, Bus, Move, Overlay, Page, Phase, PresentAction, Screen, StageAction};
+use crate::page::{
+    Action, Bus, DiagramAreaAction, Move, Overlay, Page, Phase, PresentAction, Screen,
+};
 use crate::places::diagram::picker::chooser;
 use crate::places::history::Branches;
 use crate::places::history::bookmarks::BookmarksMenu;
@@ -48,7 +50,7 @@ pub fn controls(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             <div class="present-time">
                 { play(time.clock.playing, false, bus) }
                 <Slider at={time.at} look={time.look().cloned()} track={time.track.clone()} filter={page.filter}
-                    selected={page.run.side.selected.clone()} playing={time.clock.playing} is_scene={is_lecture} />
+                    selected={page.run.details.selected.clone()} playing={time.clock.playing} is_scene={is_lecture} />
                 <output class="time" aria-label={t!("web-timeline-clock")}>
                     { if is_lecture { minutes(time.at) } else { moment(time.at) } }
                 </output>
@@ -59,7 +61,7 @@ pub fn controls(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
                     { deferred::html(|| html! { <BookmarksMenu presentation={page.present.presentation.clone()} track={time.track.clone()} link={page.present.link.clone()} /> }) }
                 }
             }
-            <Faults id="present-faults" groups={faults} has_selection={page.run.side.selected.is_some()} />
+            <Faults id="present-faults" groups={faults} has_selection={page.run.details.selected.is_some()} />
             <button type="button" id="present-type" class="key" aria-label={t!("web-command-bar-type")} title={t!("web-command-bar-type")}
                 aria-keyshortcuts="/" onclick={|_| focus("#present-command")}>{ icon(icon::PROMPT) }</button>
             { more(page, bus) }
@@ -138,7 +140,8 @@ fn more(page: &Page, bus: &Bus) -> Html {
 fn diagram_list(view: View, bus: &Bus) -> Html {
     let options: Vec<_> =
         ROWS.iter().map(|row| (row.name.into(), row.title.text().into())).collect();
-    let show = |name: String| Some(Action::Stage(StageAction::Show(View::named(&name)?)));
+    let show =
+        |name: String| Some(Action::DiagramArea(DiagramAreaAction::Show(View::named(&name)?)));
     let show = bus.act.filter_reform(show);
 
     html! {

@@ -170,8 +170,11 @@ fn own_link(page: &Page) -> Option<&str> {
 fn scene_link(page: &Page) -> Option<String> {
     let scene = page.lecture()?.slide()?.scene?;
     let address = page.present.lecture.fragment_of(SceneAddress::start_of(scene));
-    let short =
-        if own_link(page).is_some() { page.place.source_of(&address)? } else { address.as_str() };
+    let short = if own_link(page).is_some() {
+        page.navigation.source_of(&address)?
+    } else {
+        address.as_str()
+    };
     Some(format!("{}{short}", here()))
 }
 

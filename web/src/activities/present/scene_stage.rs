@@ -43,7 +43,7 @@ pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
             if page.run.time.is_split() {
                 { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus, None)) }
             } else {
-                <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene=true selected={page.run.side.selected.clone()} playing={clock.playing} speed={clock.speed} {stop}
+                <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene=true selected={page.run.details.selected.clone()} playing={clock.playing} speed={clock.speed} {stop}
                     presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} manifest={page.manifest()} {waiting} />
             }
             { toasts(page, bus) }

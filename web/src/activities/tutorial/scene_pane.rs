@@ -114,7 +114,7 @@ fn Player(props: &PlayerProps) -> Html {
                 <ContextProvider<Bus> context={bus.clone()}>
                     { scene_stage(&page, &bus, menu) }
                     <Timeline at={time.at} clock={time.clock} look={time.look().cloned()} track={time.track.clone()} filter={page.filter}
-                        selected={page.run.side.selected.clone()} enabled={page.activity.scene().is_some()} story={None} />
+                        selected={page.run.details.selected.clone()} enabled={page.activity.scene().is_some()} story={None} />
                 </ContextProvider<Bus>>
             }
         </section>

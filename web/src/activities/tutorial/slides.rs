@@ -8,14 +8,14 @@ use yew::prelude::*;
 
 use crate::kit::icon::{self, icon};
 use crate::page::{
-    Action, Bus, Deck, Guest, PlaceAction, Position, PresentAction, Slide, TutorialState,
+    Action, Bus, Deck, Guest, NavigationAction, Position, PresentAction, Slide, TutorialState,
 };
 
 /// Renders the header's button, which presents the chapter from the section being read.
 pub fn present_button(state: &TutorialState, bus: &Bus) -> Html {
     let is_empty = state.section().is_none();
     let slide = current_slide(state);
-    let onclick = bus.act.reform(move |_| Action::Place(PlaceAction::Slides(slide)));
+    let onclick = bus.act.reform(move |_| Action::Navigation(NavigationAction::Slides(slide)));
 
     html! {
         <button type="button" class="button outlined present-notes" disabled={is_empty} {onclick}>

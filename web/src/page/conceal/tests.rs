@@ -40,8 +40,8 @@ fn no_diagram_has_a_summary_on_either_side() {
     for row in &ROWS {
         let plant = |page: &mut Page| {
             page.view = row.view;
-            page.run.stage.boards.insert(row.view, board.clone());
-            page.run.stage.beside = board.clone();
+            page.run.diagram_area.boards.insert(row.view, board.clone());
+            page.run.diagram_area.beside = board.clone();
         };
         check(plant, |page| format!("{:?}", [page.board(row.view), page.board_beside()]));
     }
@@ -97,7 +97,7 @@ fn a_value_has_no_origin() {
         replay: CAUSE.into(),
     };
     check(
-        |page| page.run.side.written = Some(Rc::new(written)),
+        |page| page.run.details.written = Some(Rc::new(written)),
         |page| format!("{:?}", page.shown_side()),
     );
 }

@@ -127,7 +127,7 @@ fn a_selection_opens_details_and_leaves_the_diagram_alone() {
 fn a_new_problem_opens_nothing() {
     for before in every_layout() {
         let mut page = before.clone();
-        page.run.side.set_problems(ProblemList { total: 1, ..ProblemList::default() });
+        page.run.details.set_problems(ProblemList { total: 1, ..ProblemList::default() });
         assert_eq!(shown(&page), shown(&before));
     }
 }

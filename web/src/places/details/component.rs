@@ -8,7 +8,7 @@ use super::heading::Heading;
 use super::{DetailsProps, actions, facts, undrawn};
 use crate::kit::about;
 use crate::kit::display::KindName;
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::widgets::{buttons, faults};
 
 /// Returns the heading and the page of a selection that the worker hasn't described.
@@ -36,7 +36,7 @@ fn describe_item(item: &Item, has_own_diagram: bool, bus: &Bus) -> (Heading, Htm
         Heading { state: item.state.clone(), place: place.into(), ..Heading::plain(&item.label) };
 
     let is_off = item.state.mark == StatusIcon::Off;
-    let open = Action::Stage(StageAction::Click(item.key.clone()));
+    let open = Action::DiagramArea(DiagramAreaAction::Click(item.key.clone()));
     let page = html! {
         <>
             <p class="lead">{ if is_off { outage } else { purpose } }</p>

@@ -12,7 +12,7 @@ use super::sections::Section;
 use crate::kit::display::moment;
 use crate::kit::roving_tabindex::move_focus;
 use crate::kit::select::Select;
-use crate::page::{Action, Bus, Filter, Page, SideAction};
+use crate::page::{Action, Bus, DetailsAction, Filter, Page};
 use crate::platform::focus::{DETAILS, focus};
 use crate::widgets::program_output::program_output;
 
@@ -36,7 +36,7 @@ impl Log {
     pub fn of(page: &Page) -> Log {
         let time = &page.run.time;
         let branch = time.look().map_or(time.track.runs, |look| look.branch);
-        let is_listed = |line: &&Rc<LogLine>| match page.run.side.selected.as_deref() {
+        let is_listed = |line: &&Rc<LogLine>| match page.run.details.selected.as_deref() {
             // The log's warnings repeat the object's Events.
             Some(key) => !line.warning && line.about.as_deref() == Some(object_of(key)),
             None => page.filter.takes(line, None),
@@ -130,7 +130,7 @@ fn render(row: &ListedEvent<'_>, is_tab_stop: bool, bus: &Bus) -> Html {
     let onclick = move |_| {
         bus.send.emit(Command::Time(TimeCommand::Go { branch: None, at }));
         if let Some(key) = about.clone() {
-            bus.act.emit(Action::Side(SideAction::Open(key)));
+            bus.act.emit(Action::Details(DetailsAction::Open(key)));
             focus(DETAILS);
         }
     };
@@ -199,7 +199,7 @@ mod tests {
     fn check(selected: Option<&str>, filter: Filter, want: &str) {
         let mut page = Page { filter, ..Page::default() };
         page.run.time.at = 2;
-        page.run.side.selected = selected.map(Key::from);
+        page.run.details.selected = selected.map(Key::from);
         for (at, text, about, warning) in [
             (0, "joined", "node/node-1", false),
             (1, "created", POD, false),

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::facts::{self, link};
 use crate::kit::display::minutes;
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::platform::dom;
 use crate::platform::focus::{DETAILS, focus};
 use crate::widgets::follow::Follow;
@@ -131,7 +131,7 @@ fn scheduling_link(inspection: &Inspection, bus: &Bus) -> Html {
     let onclick = bus.act.reform(move |_| {
         // The diagram's keys, such as Escape, need the focus.
         focus(".stage .canvas");
-        Action::Stage(StageAction::Open(View::Scheduler, pod.clone()))
+        Action::DiagramArea(DiagramAreaAction::Open(View::Scheduler, pod.clone()))
     });
     html! { <button type="button" class="link" {onclick}>{ t!("web-details-scheduling") }</button> }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::kit::icon::{self, icon};
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, SideAction};
+use crate::page::{Action, Bus, DetailsAction};
 use crate::platform::focus::{DETAILS, DIAGRAM, focus};
 
 /// The contents of the heading.
@@ -52,11 +52,11 @@ impl Heading {
         let Heading { state, place, title, links } = self;
         let back = bus.act.reform(|_: MouseEvent| {
             focus(DETAILS);
-            Action::Side(SideAction::Problems)
+            Action::Details(DetailsAction::Problems)
         });
         let close = bus.act.reform(|_: MouseEvent| {
             focus(DIAGRAM);
-            Action::Side(SideAction::Close)
+            Action::Details(DetailsAction::Close)
         });
 
         html! {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::sections::Section;
 use super::{actions, assumptions, explanation, facts};
-use crate::page::{Action, Bus, LayoutAction, StageAction, Tab};
+use crate::page::{Action, Bus, DiagramAreaAction, LayoutAction, Tab};
 use crate::widgets::buttons;
 use crate::widgets::program_output::program_output;
 
@@ -74,7 +74,7 @@ fn links(props: &ObjectStatusProps, bus: &Bus) -> Html {
     let inspection = &props.inspection;
     let kind = inspection.key.split('/').next().unwrap_or_default();
     let requests = Action::Layout(LayoutAction::Reveal(Tab::Browser));
-    let diagram = Action::Stage(StageAction::OpenDiagram);
+    let diagram = Action::DiagramArea(DiagramAreaAction::OpenDiagram);
 
     html! {
         <div class="section-links">

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::assumptions;
 use super::heading::Heading;
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, Diagnosis, LayoutAction, SideAction, StageAction, Tab};
+use crate::page::{Action, Bus, DetailsAction, Diagnosis, DiagramAreaAction, LayoutAction, Tab};
 use crate::platform::focus::{DETAILS, focus};
 
 /// Returns the heading, which counts the problems or says that there are none.
@@ -59,7 +59,7 @@ pub fn open_link(class: &'static str, label: &str, key: &Key, bus: &Bus) -> Html
     let key = key.clone();
     let onclick = bus.act.reform(move |_| {
         focus(DETAILS);
-        Action::Side(SideAction::Open(key.clone()))
+        Action::Details(DetailsAction::Open(key.clone()))
     });
     html! { <button type="button" class={classes!("link", class)} {onclick}>{ label }</button> }
 }
@@ -100,7 +100,8 @@ fn next_steps(problem: &ClusterProblem, bus: &Bus) -> Html {
         focus(".editor .rich");
         Action::Layout(LayoutAction::Reveal(Tab::Files))
     });
-    let show = Action::Stage(StageAction::ShowObject(problem.view, problem.key.clone()));
+    let show =
+        Action::DiagramArea(DiagramAreaAction::ShowObject(problem.view, problem.key.clone()));
 
     html! {
         <div class="section-links">

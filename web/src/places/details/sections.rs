@@ -3,7 +3,7 @@
 use i18n::t;
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, SideAction};
+use crate::page::{Action, Bus, DetailsAction};
 use crate::platform::dom::found;
 use crate::platform::focus::{DETAILS, focus};
 
@@ -36,8 +36,8 @@ impl Section {
     /// Returns the action that unfolds the section, unless it's always there.
     fn unfold(self) -> Option<Action> {
         match self {
-            Section::Manifest => Some(Action::Side(SideAction::ShowManifest)),
-            Section::Events => Some(Action::Side(SideAction::ShowEvents)),
+            Section::Manifest => Some(Action::Details(DetailsAction::ShowManifest)),
+            Section::Events => Some(Action::Details(DetailsAction::ShowEvents)),
             Section::Logs => None,
         }
     }

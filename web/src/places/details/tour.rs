@@ -9,7 +9,7 @@ use protocol::{
 use yew::prelude::*;
 
 use crate::operations::lessons;
-use crate::page::{Action, Bus, Page, SideAction, TOUR_SETTING, TOUR_TASKS, TourState};
+use crate::page::{Action, Bus, DetailsAction, Page, TOUR_SETTING, TOUR_TASKS, TourState};
 use crate::platform::storage;
 use crate::widgets::follow;
 use crate::widgets::prose::command;
@@ -163,7 +163,7 @@ fn advance(done: u8, bus: &Bus) {
 
     let is_open = done < TOUR_TASKS;
     let progress = TourState { done, is_open, is_active: is_open };
-    bus.act.emit(Action::Side(SideAction::Tour(progress)));
+    bus.act.emit(Action::Details(DetailsAction::Tour(progress)));
 }
 
 #[cfg(test)]

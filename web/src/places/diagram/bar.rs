@@ -42,7 +42,7 @@ impl DiagramBarProps {
         let is_large = cluster.children(None, Kind::Node).nth(LARGE_CLUSTER_NODES - 1).is_some();
 
         // A single diagram has that button among its options.
-        let has_options = page.run.stage.shows_diagram() && !page.run.time.is_split();
+        let has_options = page.run.diagram_area.shows_diagram() && !page.run.time.is_split();
         let expanded = page.expanded();
 
         DiagramBarProps {

@@ -32,8 +32,8 @@ use yew::prelude::*;
 
 use crate::operations::speed;
 use crate::page::{
-    Action, Bus, Column, Dialog, DialogAction, LayoutAction, ManifestPlace, PresentAction, Screen,
-    ShownManifest, StageAction, Tab, diagram_for_digit,
+    Action, Bus, Column, DiagramAreaAction, Dialog, DialogAction, LayoutAction, ManifestPlace,
+    PresentAction, Screen, ShownManifest, Tab, diagram_for_digit,
 };
 use crate::platform::deferred;
 use crate::platform::dom::{press, px, use_size};
@@ -214,10 +214,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let select = {
         let bus = bus.clone();
         Callback::from(move |key: Key| {
-            bus.act.emit(Action::Stage(if is_map && map::is_tray(&key) {
-                StageAction::Focus(View::Application, key)
+            bus.act.emit(Action::DiagramArea(if is_map && map::is_tray(&key) {
+                DiagramAreaAction::Focus(View::Application, key)
             } else {
-                StageAction::Click(key)
+                DiagramAreaAction::Click(key)
             }))
         })
     };
@@ -303,7 +303,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         drawn.slides.then_some("slides"), playback.class())} style={playback.style()}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
-                            run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::Stage(StageAction::OpenDiagram)))} />
+                            run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::DiagramArea(DiagramAreaAction::OpenDiagram)))} />
                     </svg>
                     // The highlight has its own layer, so that the diagram isn't repainted.
                     if props.stop.is_some() {
@@ -368,7 +368,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Close => return bus.act.emit(Action::Select(None)),
         Shortcut::Inspect => {
             if let Some(key) = selected.filter(|key| View::opening(key).is_some()) {
-                return bus.act.emit(Action::Stage(StageAction::Click(key.into())));
+                return bus.act.emit(Action::DiagramArea(DiagramAreaAction::Click(key.into())));
             }
             if selected.is_some() {
                 bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Details)));
@@ -379,12 +379,14 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::OpenDiagram
             if props.view == View::Application && selected.is_some_and(map::is_tray) =>
         {
-            return bus.act.emit(Action::Stage(StageAction::Focus(
+            return bus.act.emit(Action::DiagramArea(DiagramAreaAction::Focus(
                 props.view,
                 selected.unwrap_or_default().into(),
             )));
         }
-        Shortcut::OpenDiagram => return bus.act.emit(Action::Stage(StageAction::OpenDiagram)),
+        Shortcut::OpenDiagram => {
+            return bus.act.emit(Action::DiagramArea(DiagramAreaAction::OpenDiagram));
+        }
         Shortcut::Zoom(by) => return zoom.step(by),
         Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
         Shortcut::Trace => {
@@ -398,7 +400,7 @@ fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, 
         Shortcut::Help => return bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Help))),
         Shortcut::Diagram(digit) => {
             if let Some(view) = diagram_for_digit(digit, props.view) {
-                bus.act.emit(Action::Stage(StageAction::Show(view)));
+                bus.act.emit(Action::DiagramArea(DiagramAreaAction::Show(view)));
             }
             return;
         }

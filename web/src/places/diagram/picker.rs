@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::kit::icon::icon;
 use crate::kit::select::Select;
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, Destination, Page, StageAction};
+use crate::page::{Action, Bus, Destination, DiagramAreaAction, Page};
 use crate::platform::deferred;
 use crate::platform::dom::found;
 use crate::platform::focus::focus;
@@ -40,7 +40,7 @@ impl Navigation {
         Navigation {
             current: Destination::of(page),
             failing: page.shown_problems().by_view.iter().map(|(view, _)| *view).collect(),
-            lacking: page.run.stage.lacking.clone(),
+            lacking: page.run.diagram_area.lacking.clone(),
         }
     }
 
@@ -48,7 +48,7 @@ impl Navigation {
     pub fn action(&self, destination: Destination) -> Action {
         match destination.view() {
             Some(view) if self.is_failing(destination) => {
-                Action::Stage(StageAction::ShowProblem(view))
+                Action::DiagramArea(DiagramAreaAction::ShowProblem(view))
             }
             _ => destination.action(),
         }
@@ -177,7 +177,8 @@ pub fn chooser(view: View, choices: &[Choice], subject: Option<&str>, bus: &Bus)
         return Html::default();
     }
 
-    let onchoose = bus.act.reform(move |key: String| Action::Stage(StageAction::Focus(view, key)));
+    let onchoose =
+        bus.act.reform(move |key: String| Action::DiagramArea(DiagramAreaAction::Focus(view, key)));
     html! {
         <label>
             { t!("present-object") }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::gate::{self, Cleared, clipboard};
 use crate::kit::icon::{self, icon};
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::platform::dom::{self, found};
 use crate::platform::focus::focus;
 use crate::runs::location::url;
@@ -39,7 +39,7 @@ pub fn Resilience(props: &ResilienceProps) -> Html {
     });
     let close = bus.act.reform(|_: MouseEvent| {
         focus(".tab-bar .tab.open");
-        Action::Stage(StageAction::Resources(None))
+        Action::DiagramArea(DiagramAreaAction::Resources(None))
     });
     let onclick = Callback::from(move |event: MouseEvent| {
         press(&bus, &event);

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::kit::field::Field;
 use crate::kit::roving_tabindex::move_focus;
 use crate::kit::select::Select;
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::platform::focus::focus;
 use crate::widgets::buttons::page_button;
 use grid::Grid;
@@ -50,7 +50,7 @@ pub fn Resources(props: &ResourcesProps) -> Html {
         bus.act.reform(move |value| {
             let mut listing = listing.clone();
             edit(&mut listing, value);
-            Action::Stage(StageAction::Resources(Some(listing)))
+            Action::DiagramArea(DiagramAreaAction::Resources(Some(listing)))
         })
     };
     let oninput = {
@@ -60,8 +60,10 @@ pub fn Resources(props: &ResourcesProps) -> Html {
                 |field: &NodeRef| field.cast::<HtmlInputElement>().map(|input| input.value());
             let [selector, filter] =
                 fields.each_ref().map(|field| value(field).unwrap_or_default());
-            let (act, action) =
-                (act.clone(), Action::Stage(StageAction::FilterResources { selector, filter }));
+            let (act, action) = (
+                act.clone(),
+                Action::DiagramArea(DiagramAreaAction::FilterResources { selector, filter }),
+            );
             timer.replace(Some(Timeout::new(DEBOUNCE_MS, move || act.emit(action))));
         })
     };
@@ -103,7 +105,7 @@ pub fn Resources(props: &ResourcesProps) -> Html {
                     <label>{ t!("web-resources-selector") }<Field field={selector} value={listing.selector.clone()} maxlength="300" /></label>
                 </div>
                 <label class="check"><input type="checkbox" checked={*wide} onchange={toggle} />{ t!("web-resources-wide") }</label>
-                { page_button("button", t!("web-resources-close"), Action::Stage(StageAction::Resources(None)), &bus) }
+                { page_button("button", t!("web-resources-close"), Action::DiagramArea(DiagramAreaAction::Resources(None)), &bus) }
             </div>
             <ol class="kinds" aria-label={t!("web-resources-kinds")} onkeydown={Callback::from(move_focus)}>
                 { for table.kinds.iter().enumerate().map(kind_button) }

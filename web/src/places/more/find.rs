@@ -13,7 +13,7 @@ use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, Screen, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction, Screen};
 use crate::platform::dom;
 pub use commands::offers_tour;
 pub use results::Scope;
@@ -84,7 +84,7 @@ pub fn Find(props: &FindProps) -> Html {
         })
     };
     let list_all = |listing: &protocol::Listing| {
-        let action = Action::Stage(StageAction::Resources(Some(listing.clone())));
+        let action = Action::DiagramArea(DiagramAreaAction::Resources(Some(listing.clone())));
         go.reform(move |_| Target::Action(action.clone()))
     };
     let any = !results.is_empty();

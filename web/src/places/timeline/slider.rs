@@ -9,7 +9,7 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use crate::kit::display::{minutes, moment};
-use crate::page::{Action, Bus, Filter, Scale, StageAction, Track};
+use crate::page::{Action, Bus, DiagramAreaAction, Filter, Scale, Track};
 use crate::platform::keys::plain_key;
 
 /// The number of arrow key steps across the whole slider.
@@ -204,7 +204,7 @@ fn TimeRange(props: &TimeRangeProps) -> Html {
     let lanes = |from: Micros, to: Micros| {
         let (bus, chosen) = (bus.clone(), chosen.setter());
         Callback::from(move |_: MouseEvent| {
-            bus.act.emit(Action::Stage(StageAction::Show(View::PodTimeline)));
+            bus.act.emit(Action::DiagramArea(DiagramAreaAction::Show(View::PodTimeline)));
             bus.send.emit(Command::Time(TimeCommand::TimeRange(Some((from, to)))));
             chosen.set(None);
         })

@@ -7,7 +7,7 @@ use protocol::{Help, Overflow};
 use yew::prelude::*;
 
 use crate::kit::roving_tabindex::move_focus;
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::places::diagram::resources;
 use crate::platform::focus::{DIAGRAM, focus};
 
@@ -53,7 +53,10 @@ fn overflow(overflow: &Overflow, bus: &Bus) -> Button {
     let label = t!("web-resources-overflow", hidden, listing = label.trim_end());
 
     let onclick = Callback::from(move |_| {
-        resources::open(&bus, Action::Stage(StageAction::Resources(Some(listing.clone()))))
+        resources::open(
+            &bus,
+            Action::DiagramArea(DiagramAreaAction::Resources(Some(listing.clone()))),
+        )
     });
     (label, onclick)
 }

@@ -15,7 +15,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::kit::display::status;
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::platform::dom::scroll_into_view;
 
 const SVG: Option<&str> = Some("http://www.w3.org/2000/svg");
@@ -87,7 +87,7 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             event.stop_propagation();
             let listing = dom.borrow().listing_of(&hit);
             if let (Some(bus), Some(_)) = (&bus, &listing) {
-                return bus.act.emit(Action::Stage(StageAction::Resources(listing)));
+                return bus.act.emit(Action::DiagramArea(DiagramAreaAction::Resources(listing)));
             }
             match (hit.get_attribute("data-run"), hit.get_attribute("data-key")) {
                 (Some(line), _) => run.emit(line),

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{Example, View};
 use yew::prelude::*;
 
-use crate::page::{Action, Bus, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction};
 
 /// Renders the card that takes the place of an empty diagram.
 pub fn card(view: View, example: Option<&Example>, bus: &Bus) -> Html {
@@ -40,7 +40,10 @@ fn button(view: View, example: &Example, bus: &Bus) -> Html {
         let (bus, example) = (bus.clone(), example.clone());
         move |_: MouseEvent| {
             bus.run.emit(example.command.clone());
-            bus.act.emit(Action::Stage(StageAction::FocusExample(view, example.focus.clone())));
+            bus.act.emit(Action::DiagramArea(DiagramAreaAction::FocusExample(
+                view,
+                example.focus.clone(),
+            )));
         }
     };
     // The canvas has its own shortcuts for the keys that press a button.

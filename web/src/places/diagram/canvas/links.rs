@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::handles::keep_activation_keys;
 use crate::kit::svg::{position, to_pixels};
-use crate::page::{Action, Bus, Dialog, DialogAction, StageAction};
+use crate::page::{Action, Bus, DiagramAreaAction, Dialog, DialogAction};
 use crate::platform::focus::focus;
 
 /// Renders the button of one link. A count of system objects calls `toggle_system`.
@@ -40,7 +40,7 @@ pub fn follow(target: &LinkTarget, bus: &Bus) {
         LinkTarget::Diagram(view, subject) => {
             // The button is about to disappear, and the focus would be lost with it.
             focus(".stage .canvas");
-            bus.act.emit(Action::Stage(StageAction::Open(*view, subject.clone())));
+            bus.act.emit(Action::DiagramArea(DiagramAreaAction::Open(*view, subject.clone())));
         }
         LinkTarget::Previous => bus.send.emit(Command::Decision(DecisionCommand::Previous)),
         LinkTarget::Next => bus.send.emit(Command::Decision(DecisionCommand::Next)),

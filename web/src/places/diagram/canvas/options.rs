@@ -16,7 +16,7 @@ use crate::kit::display::kind;
 use crate::kit::icon::{self, icon};
 use crate::kit::select::Select;
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, Column, LayoutAction, StageAction, show_all_resources};
+use crate::page::{Action, Bus, Column, DiagramAreaAction, LayoutAction, show_all_resources};
 use crate::places::diagram::resources;
 use crate::platform::deferred;
 use crate::platform::focus::focus;
@@ -153,7 +153,8 @@ fn options(props: &OptionsProps, is_legend_open: &UseStateHandle<bool>, bus: &Bu
 
 /// Renders the grid view's grouping and coloring.
 fn grid_options(options: GridOptions, bus: &Bus) -> Html {
-    let choose = bus.act.reform(|options| Action::Stage(StageAction::GridOptions(options)));
+    let choose =
+        bus.act.reform(|options| Action::DiagramArea(DiagramAreaAction::GridOptions(options)));
     let choose_group = choose.reform(move |group| GridOptions { group, ..options });
     let choose_color = choose.reform(move |colour| GridOptions { colour, ..options });
 

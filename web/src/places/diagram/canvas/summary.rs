@@ -8,7 +8,7 @@ use protocol::{Answer, StatusIcon, View};
 use yew::prelude::*;
 
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, SideAction};
+use crate::page::{Action, Bus, DetailsAction};
 use crate::platform::focus::{self, focus};
 
 /// Properties of [`Summary`].
@@ -60,7 +60,7 @@ fn sentence(answer: &Answer, bus: &Bus) -> Html {
 
     let onclick = bus.act.reform(move |_: MouseEvent| {
         focus(focus::DETAILS);
-        Action::Side(SideAction::Open(key.clone()))
+        Action::Details(DetailsAction::Open(key.clone()))
     });
     html! { <button type="button" {onclick} aria-description={t!("web-canvas-open-problem")}>{ content }</button> }
 }

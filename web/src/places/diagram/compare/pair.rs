@@ -98,7 +98,7 @@ fn canvas_props(page: &Page, content: &SideContent, index: usize) -> CanvasProps
     yew::props!(CanvasProps {
         view: page.view,
         board,
-        selected: page.run.side.selected.clone(),
+        selected: page.run.details.selected.clone(),
         playing: page.run.time.clock.playing,
         speed: page.run.time.clock.speed,
         stop: None,

@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::kit::status_icon::Symbol;
-use crate::page::{Action, Bus, SideAction};
+use crate::page::{Action, Bus, DetailsAction};
 use crate::platform::dom::use_size;
 
 /// The height of a row in pixels, as in resources.css.
@@ -94,7 +94,7 @@ pub fn Grid(props: &GridProps) -> Html {
         let (act, cursor) = (bus.act.clone(), cursor.setter());
         Callback::from(move |(index, key): (u32, Key)| {
             cursor.set(index);
-            act.emit(Action::Side(SideAction::Open(key)));
+            act.emit(Action::Details(DetailsAction::Open(key)));
         })
     };
 

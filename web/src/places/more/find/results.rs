@@ -9,7 +9,7 @@ use super::commands::{self, Available, CommandEntry};
 use super::target::Target;
 use crate::kit::about;
 use crate::kit::display::{kind, status};
-use crate::page::{Action, Destination, Page, StageAction};
+use crate::page::{Action, Destination, DiagramAreaAction, Page};
 use crate::platform::query;
 use crate::runs::location;
 
@@ -94,7 +94,10 @@ impl Scope {
                 mark: StatusIcon::Plain,
                 name: choice.label.clone(),
                 note: t!("web-find-show-in", title = view.row().title.text()),
-                target: Target::Action(Action::Stage(StageAction::Focus(view, choice.key.clone()))),
+                target: Target::Action(Action::DiagramArea(DiagramAreaAction::Focus(
+                    view,
+                    choice.key.clone(),
+                ))),
             })
         })
     }

@@ -3,7 +3,9 @@
 use protocol::{Command, GUIDE_FOLDER, Key, View};
 
 use crate::operations::{backup, lectures, lessons, sharing};
-use crate::page::{Action, Bus, DialogAction, LayoutAction, Screen, SideAction, StageAction, Tab};
+use crate::page::{
+    Action, Bus, DetailsAction, DiagramAreaAction, DialogAction, LayoutAction, Screen, Tab,
+};
 use crate::platform::focus::focus;
 use crate::platform::theme::{self, Theme};
 use crate::runs::saved_runs;
@@ -40,7 +42,7 @@ impl Target {
     pub fn is_in_workspace(&self) -> bool {
         matches!(
             self,
-            Target::Action(Action::Select(_) | Action::Stage(_) | Action::Layout(_))
+            Target::Action(Action::Select(_) | Action::DiagramArea(_) | Action::Layout(_))
                 | Target::Command(Command::Follow(_))
                 | Target::Component(_)
         )
@@ -61,7 +63,7 @@ impl Target {
             }
             Target::Command(command) => bus.send.emit(command),
             Target::Component(key) => {
-                bus.act.emit(Action::Stage(StageAction::Show(View::Cluster)));
+                bus.act.emit(Action::DiagramArea(DiagramAreaAction::Show(View::Cluster)));
                 bus.act.emit(Action::Select(Some(key)));
             }
             Target::Lesson(name) => lessons::open_lesson(&name, bus),
@@ -72,7 +74,7 @@ impl Target {
             }
             Target::Tour => {
                 bus.act.emit(Action::Screen(Screen::Play));
-                bus.act.emit(Action::Side(SideAction::StartTour));
+                bus.act.emit(Action::Details(DetailsAction::StartTour));
                 focus("#details-page");
             }
             Target::Share => sharing::open_share_dialog(bus, false),

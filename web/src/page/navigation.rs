@@ -40,7 +40,7 @@ impl Screen {
 
 /// The page's address, and those to which it can return.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct PlaceState {
+pub struct NavigationState {
     /// The latest address. Its run may still be opening.
     pub address: Address,
     /// The changes that the browser has yet to make, oldest first.
@@ -72,7 +72,7 @@ pub enum Request {
 
 /// A change of place, other than choosing a screen.
 #[derive(Clone, Debug)]
-pub enum PlaceAction {
+pub enum NavigationAction {
     /// The browser is at this address. It wins over any request that is still pending.
     Arrived(Address),
     /// Another run is replacing the current one.
@@ -97,10 +97,10 @@ pub enum PlaceAction {
     ReadHere,
 }
 
-impl PlaceState {
+impl NavigationState {
     /// Creates the state of a page that has loaded at `address`.
-    pub fn new(address: Address) -> PlaceState {
-        let mut place = PlaceState::default();
+    pub fn new(address: Address) -> NavigationState {
+        let mut place = NavigationState::default();
         place.set_address(address);
         place
     }
@@ -172,17 +172,17 @@ impl Page {
     /// Puts a new page at the address that the browser has loaded, with the panels of that screen.
     pub fn loaded_at(mut self, address: Address) -> Page {
         let default_screen = self.screen();
-        self.place = PlaceState::new(address);
+        self.navigation = NavigationState::new(address);
         self.follow_screen(default_screen);
         self
     }
 
     /// Returns what fills the page.
     pub fn screen(&self) -> Screen {
-        if let Some(screen) = self.place.held_screen {
+        if let Some(screen) = self.navigation.held_screen {
             return screen;
         }
-        let mode = self.visit.as_ref().map_or(self.place.address.mode, |visit| visit.mode);
+        let mode = self.visit.as_ref().map_or(self.navigation.address.mode, |visit| visit.mode);
 
         match (mode, &self.activity) {
             (_, Activity::Lecture(_)) | (Some(Mode::Present), _) => Screen::Present,
@@ -198,7 +198,7 @@ impl Page {
     /// Returns the screen of an address without a mode.
     fn usual_screen(&self) -> Screen {
         let assigns_list = || {
-            ClassLink::parse(&self.place.address.run)
+            ClassLink::parse(&self.navigation.address.run)
                 .is_some_and(|link| !matches!(link.assigned(), Assigned::Lesson(_)))
         };
         match self.activity {
@@ -234,55 +234,55 @@ impl Page {
         parts.join(" · ")
     }
 
-    pub(super) fn apply_place(&mut self, action: PlaceAction) {
+    pub(super) fn apply_place(&mut self, action: NavigationAction) {
         match action {
-            PlaceAction::Arrived(address) => {
-                if address.run != self.place.address.run {
+            NavigationAction::Arrived(address) => {
+                if address.run != self.navigation.address.run {
                     let is_opening = self.simulator.phase == Phase::Running
-                        && self.place.open_run.as_ref() != Some(&address.run);
-                    self.place.held_screen = is_opening.then(|| self.screen());
+                        && self.navigation.open_run.as_ref() != Some(&address.run);
+                    self.navigation.held_screen = is_opening.then(|| self.screen());
                 }
-                self.place.requests.clear();
-                self.place.set_address(address);
+                self.navigation.requests.clear();
+                self.navigation.set_address(address);
             }
-            PlaceAction::Opened { is_latest } => {
+            NavigationAction::Opened { is_latest } => {
                 self.remember_home();
-                self.place.open_run = is_latest.then(|| self.place.address.run.clone());
+                self.navigation.open_run = is_latest.then(|| self.navigation.address.run.clone());
                 if !is_latest {
-                    self.place.held_screen = Some(self.screen());
+                    self.navigation.held_screen = Some(self.screen());
                 }
             }
-            PlaceAction::Refused(open_run) => self.cancel_opening(open_run),
-            PlaceAction::Redirected { from, to } => self.place.redirect(from, to),
-            PlaceAction::CameFrom(run) => self.place.before_lecture = run,
-            PlaceAction::Slides(slide) => self.place.push_mode(Some(Mode::Slide(slide))),
-            PlaceAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
+            NavigationAction::Refused(open_run) => self.cancel_opening(open_run),
+            NavigationAction::Redirected { from, to } => self.navigation.redirect(from, to),
+            NavigationAction::CameFrom(run) => self.navigation.before_lecture = run,
+            NavigationAction::Slides(slide) => self.navigation.push_mode(Some(Mode::Slide(slide))),
+            NavigationAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
                 self.remember_home();
                 // Without a mode, the entry that Back returns to would show the tutorial too.
-                self.place.replace(self.place.address.with_mode(Some(Mode::Play)));
-                self.place.push_mode(None);
+                self.navigation.replace(self.navigation.address.with_mode(Some(Mode::Play)));
+                self.navigation.push_mode(None);
             }
-            PlaceAction::ReadHere => {}
+            NavigationAction::ReadHere => {}
         }
     }
 
     /// Stays on the screen that the user was leaving, and restores its address.
     fn cancel_opening(&mut self, open_run: Option<String>) {
-        let held_screen = self.place.held_screen.take();
+        let held_screen = self.navigation.held_screen.take();
         let Some(run) = open_run else { return };
         // During a lecture, `run` is the step at which it was opened, so use the current step.
         let lecture = &self.present.lecture;
         let run = self.activity.scene().map_or(run, |scene| lecture.fragment_of(scene.address));
-        self.toasts.retry_at(&self.place.address.run);
-        self.place.open_run = Some(run.clone());
+        self.toasts.retry_at(&self.navigation.address.run);
+        self.navigation.open_run = Some(run.clone());
 
         let Some(screen) = held_screen else { return };
         if self.activity.scene().is_some() {
-            return self.place.replace(Address::of_run(run));
+            return self.navigation.replace(Address::of_run(run));
         }
         // The mode of a screen depends on the run.
-        self.place.set_address(Address::of_run(run));
-        self.place.replace(self.place.address.with_mode(self.mode_for(screen)));
+        self.navigation.set_address(Address::of_run(run));
+        self.navigation.replace(self.navigation.address.with_mode(self.mode_for(screen)));
     }
 
     /// Goes to the screen that the user has chosen.
@@ -292,7 +292,7 @@ impl Page {
 
         if let Some(visit) = &mut self.visit {
             match visit.guest {
-                Guest::Notes if screen != Screen::Present => self.place.end_visit(),
+                Guest::Notes if screen != Screen::Present => self.navigation.end_visit(),
                 Guest::Notes => {}
                 _ => visit.mode = mode,
             }
@@ -301,29 +301,29 @@ impl Page {
 
         match screen {
             // Another run is opening, so the choice applies to that run.
-            _ if self.place.is_opening() => self.place.push_mode(mode),
+            _ if self.navigation.is_opening() => self.navigation.push_mode(mode),
             Screen::Play | Screen::Lessons | Screen::Learn if self.activity.scene().is_some() => {
-                let address = Address::of_run(&self.place.before_lecture);
-                self.place.requests.push(Request::Push(address));
+                let address = Address::of_run(&self.navigation.before_lecture);
+                self.navigation.requests.push(Request::Push(address));
             }
             Screen::Teach if self.activity.scene().is_some() => {
-                let run = self.place.before_lecture.clone();
-                self.place.requests.push(Request::Push(Address { run, mode }));
+                let run = self.navigation.before_lecture.clone();
+                self.navigation.requests.push(Request::Push(Address { run, mode }));
             }
             // The Learn door stands for the list too, but leads back to an exam or an assignment.
             Screen::Learn if is_covered && self.allowed().other_lessons => {
-                self.place.push_mode(self.mode_for(Screen::Lessons));
+                self.navigation.push_mode(self.mode_for(Screen::Lessons));
             }
             Screen::Play | Screen::Present if is_covered && self.has_finished_with_run() => {
                 self.go_home((screen == Screen::Present).then_some(Mode::Present));
             }
-            _ => self.place.push_mode(mode),
+            _ => self.navigation.push_mode(mode),
         }
     }
 
     /// Returns the mode that gives a screen. A run that is still opening is treated as a playground.
     fn mode_for(&self, screen: Screen) -> Option<Mode> {
-        let usual = if self.place.is_opening() { Screen::Play } else { self.usual_screen() };
+        let usual = if self.navigation.is_opening() { Screen::Play } else { self.usual_screen() };
         match screen {
             Screen::Learn if usual == Screen::Play => Some(Mode::Lessons),
             Screen::Learn => None,
@@ -339,7 +339,7 @@ impl Page {
     /// ends only with its own button.
     fn has_finished_with_run(&self) -> bool {
         match self.activity {
-            Activity::Playground => self.place.address.run.starts_with(LESSON),
+            Activity::Playground => self.navigation.address.run.starts_with(LESSON),
             Activity::Exam(_) => false,
             _ => true,
         }
@@ -347,26 +347,26 @@ impl Page {
 
     /// Returns to the user's own cluster. If the activity took place there, it ends.
     fn go_home(&mut self, mode: Option<Mode>) {
-        if self.place.home != self.place.address.run {
-            let address = Address { run: self.place.home.clone(), mode };
-            return self.place.requests.push(Request::Push(address));
+        if self.navigation.home != self.navigation.address.run {
+            let address = Address { run: self.navigation.home.clone(), mode };
+            return self.navigation.requests.push(Request::Push(address));
         }
 
         let leave = match self.activity {
             Activity::Tutorial(_) => Command::Tutorial(TutorialCommand::Leave),
             _ => Command::Lesson(LessonCommand::Leave),
         };
-        self.place.requests.push(Request::Send(Box::new(leave)));
-        self.place.push_mode(mode);
+        self.navigation.requests.push(Request::Send(Box::new(leave)));
+        self.navigation.push_mode(mode);
     }
 
     fn remember_home(&mut self) {
-        let Some(run) = &self.place.open_run else { return };
+        let Some(run) = &self.navigation.open_run else { return };
         let is_own =
             !run.starts_with(LESSON) && !run.starts_with(SCENE) && ClassLink::parse(run).is_none();
         if is_own && self.activity == Activity::Playground && self.simulator.phase == Phase::Running
         {
-            self.place.home.clone_from(run);
+            self.navigation.home.clone_from(run);
         }
     }
 
@@ -374,11 +374,12 @@ impl Page {
     pub(super) fn record_slide(&mut self) {
         let position = self.present.lecture.position;
         if self.present.lecture.is_from_notes {
-            self.place.replace(self.place.address.with_mode(Some(Mode::Slide(position.slide))));
+            self.navigation
+                .replace(self.navigation.address.with_mode(Some(Mode::Slide(position.slide))));
         } else {
             let stage =
                 SceneAddress { scene: position.slide, step: position.step, stage: position.stage };
-            self.place.replace(Address::of_run(self.present.lecture.fragment_of(stage)));
+            self.navigation.replace(Address::of_run(self.present.lecture.fragment_of(stage)));
         }
     }
 

@@ -12,7 +12,7 @@ const TRACES_MAX: usize = 30;
 
 /// The HTTP requests of a run. Components use [`Page::shown_traffic`].
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TrafficState {
+pub struct RequestsState {
     /// The Browser tab's state.
     pub browser: Rc<BrowserState>,
     /// Traced requests, newest first.
@@ -21,7 +21,7 @@ pub struct TrafficState {
     pub requests: Requests,
 }
 
-impl TrafficState {
+impl RequestsState {
     pub(super) fn add_trace(&mut self, trace: Trace) {
         let traces = Rc::make_mut(&mut self.traces);
         traces.push_front(Rc::new(trace));
@@ -31,7 +31,7 @@ impl TrafficState {
 
 impl Page {
     pub(super) fn show_web_page(&mut self, web_page: WebPage) {
-        Rc::make_mut(&mut self.run.traffic.browser).page = Some(web_page);
+        Rc::make_mut(&mut self.run.sent_requests.browser).page = Some(web_page);
     }
 }
 

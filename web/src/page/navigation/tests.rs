@@ -87,7 +87,7 @@ impl Tab {
         let previous = self.address();
         self.index = self.index.saturating_add_signed(distance).min(self.history.len() - 1);
 
-        self.act(Action::Place(PlaceAction::Arrived(self.address())));
+        self.act(Action::Navigation(NavigationAction::Arrived(self.address())));
         if previous.run != self.address().run {
             self.booting.push_back(self.address().run);
         }
@@ -103,7 +103,7 @@ impl Tab {
         {
             self.booting.push_back(step.to_string());
         }
-        for request in self.page.place.requests.clone() {
+        for request in self.page.navigation.requests.clone() {
             match request {
                 Request::Push(address) => self.go(address),
                 Request::Replace(address) => self.replace(address),
@@ -132,7 +132,7 @@ impl Tab {
             self.open("#own/0");
         }
         if self.booting.is_empty() {
-            self.act(Action::Place(PlaceAction::Refused(self.open_run.clone())));
+            self.act(Action::Navigation(NavigationAction::Refused(self.open_run.clone())));
         }
         self.receive(Message::Refused { reason: "No such lesson.".into() });
     }
@@ -148,7 +148,9 @@ impl Tab {
         };
 
         self.receive(Message::Scene(SceneMessage::Outline((1..=4).map(outline).collect())));
-        self.act(Action::Place(PlaceAction::Opened { is_latest: self.booting.is_empty() }));
+        self.act(Action::Navigation(NavigationAction::Opened {
+            is_latest: self.booting.is_empty(),
+        }));
         self.receive(Message::Ready {
             version: String::new(),
             seed: String::new(),
@@ -209,7 +211,7 @@ fn after_any_sequence_the_page_shows_its_address_its_unsaved_work_and_its_comman
             }
 
             let address = tab.address();
-            assert_eq!(tab.page.place.address, address, "seed {seed}, step {step}");
+            assert_eq!(tab.page.navigation.address, address, "seed {seed}, step {step}");
             tab.check_saving();
             if tab.booting.is_empty() {
                 tab.check_commands();

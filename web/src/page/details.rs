@@ -9,7 +9,7 @@ use super::{Diagnosis, Filter, Page, Tab};
 
 /// The state behind Details.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct SideState {
+pub struct DetailsState {
     /// The selected object.
     pub selected: Option<Key>,
     /// Whether the selected object is missing from the current diagram. The page switches diagrams
@@ -27,7 +27,7 @@ pub struct SideState {
     pub shows_events: bool,
 }
 
-impl SideState {
+impl DetailsState {
     pub(super) fn set_problems(&mut self, problems: ProblemList) {
         self.problems = Rc::new(problems);
     }
@@ -44,7 +44,7 @@ impl SideState {
 
 /// An action that changes Details.
 #[derive(Clone, Debug)]
-pub enum SideAction {
+pub enum DetailsAction {
     /// Selects an object from a list, without leaving the current diagram.
     Open(Key),
     /// Clears the selection, and lists the problems.
@@ -62,39 +62,39 @@ pub enum SideAction {
 }
 
 impl Page {
-    pub(super) fn apply_side(&mut self, action: SideAction) {
+    pub(super) fn apply_side(&mut self, action: DetailsAction) {
         match action {
-            SideAction::Open(key) => self.open_object(key),
-            SideAction::Problems => {
+            DetailsAction::Open(key) => self.open_object(key),
+            DetailsAction::Problems => {
                 self.tour.close();
-                self.run.side.shows_manifest = false;
+                self.run.details.shows_manifest = false;
                 self.select(None);
                 self.reveal(Tab::Details);
             }
-            SideAction::Close => {
+            DetailsAction::Close => {
                 self.layout.close_details();
                 self.select(None);
-                self.run.side.shows_manifest = false;
-                self.run.side.shows_events = false;
+                self.run.details.shows_manifest = false;
+                self.run.details.shows_events = false;
                 self.tour.close();
             }
-            SideAction::ShowManifest => self.run.side.shows_manifest = true,
-            SideAction::ShowEvents => {
-                self.run.side.shows_events |= self.run.side.selected.is_none()
+            DetailsAction::ShowManifest => self.run.details.shows_manifest = true,
+            DetailsAction::ShowEvents => {
+                self.run.details.shows_events |= self.run.details.selected.is_none()
             }
-            SideAction::StartTour => {
+            DetailsAction::StartTour => {
                 self.select(None);
                 self.tour.open();
                 self.show(View::Cluster);
                 self.reveal(Tab::Details);
             }
-            SideAction::Tour(tour) => self.tour = tour,
+            DetailsAction::Tour(tour) => self.tour = tour,
         }
     }
 
     pub(super) fn select(&mut self, key: Option<Key>) {
-        let had_selection = self.run.side.selected.is_some();
-        self.run.side.set_selected(key.clone());
+        let had_selection = self.run.details.selected.is_some();
+        self.run.details.set_selected(key.clone());
         let Some(key) = key else {
             if had_selection && !self.tour.is_open {
                 self.layout.close_details();
@@ -105,45 +105,47 @@ impl Page {
             return;
         };
 
-        self.run.stage.select(&key);
+        self.run.diagram_area.select(&key);
         self.reveal(Tab::Details);
 
         let has_cell = matches!(View::fitting(&key), Some(View::NodeResources | View::Pod));
         if has_cell && self.view == View::AllNodes {
-            self.run.stage.focus.insert(self.view, key);
-        } else if self.run.stage.resources.is_none() && self.board(self.view).item(&key).is_none() {
-            self.run.side.awaiting_selection = self.run.side.inspection.is_none();
-            if self.run.side.inspection.as_ref().is_some_and(|seen| !seen.gone) {
+            self.run.diagram_area.focus.insert(self.view, key);
+        } else if self.run.diagram_area.resources.is_none()
+            && self.board(self.view).item(&key).is_none()
+        {
+            self.run.details.awaiting_selection = self.run.details.inspection.is_none();
+            if self.run.details.inspection.as_ref().is_some_and(|seen| !seen.gone) {
                 self.closer();
             }
         }
     }
 
     pub(super) fn set_inspection(&mut self, inspection: Inspection) {
-        if self.run.side.selected.as_ref() != Some(&inspection.key) {
+        if self.run.details.selected.as_ref() != Some(&inspection.key) {
             return;
         }
-        if std::mem::take(&mut self.run.side.awaiting_selection) && !inspection.gone {
+        if std::mem::take(&mut self.run.details.awaiting_selection) && !inspection.gone {
             self.closer();
         }
 
-        let before = self.run.side.inspection.take();
-        self.run.side.inspection = Some(Rc::new(last_known(inspection, before.as_deref())));
+        let before = self.run.details.inspection.take();
+        self.run.details.inspection = Some(Rc::new(last_known(inspection, before.as_deref())));
     }
 
     /// Shows who set the value that the user clicked.
     pub(super) fn show_origin(&mut self, written: Written) {
         self.reveal(Tab::Details);
 
-        let is_selected = self.run.side.selected.as_ref() == Some(&written.key);
-        self.run.side.written = is_selected.then(|| Rc::new(written));
+        let is_selected = self.run.details.selected.as_ref() == Some(&written.key);
+        self.run.details.written = is_selected.then(|| Rc::new(written));
     }
 
     /// Returns the problems for badges and counts. Empty while they would give away an answer.
     pub fn shown_problems(&self) -> Rc<ProblemList> {
         let is_shown =
-            self.run.side.problems.total > 0 && self.allowed().diagnosis == Diagnosis::Shown;
-        if is_shown { self.run.side.problems.clone() } else { Rc::default() }
+            self.run.details.problems.total > 0 && self.allowed().diagnosis == Diagnosis::Shown;
+        if is_shown { self.run.details.problems.clone() } else { Rc::default() }
     }
 
     /// Points the diagram at a problem, in case it can show no relative of the subject.
@@ -154,9 +156,9 @@ impl Page {
             _ => (problem.view == view).then_some(&problem.key),
         });
         // The map's focus is its namespace filter.
-        let is_free = self.run.side.selected.is_none() && view != View::Application;
+        let is_free = self.run.details.selected.is_none() && view != View::Application;
         if is_free && let Some(key) = keys.next() {
-            self.run.stage.focus.insert(view, key.clone());
+            self.run.diagram_area.focus.insert(view, key.clone());
         }
     }
 
@@ -164,7 +166,7 @@ impl Page {
     pub(super) fn make_problem_the_subject(&mut self) {
         let view = self.view;
         let list = self.shown_problems();
-        let stage = &mut self.run.stage;
+        let stage = &mut self.run.diagram_area;
 
         let mut problems = list.problems.iter().filter(|problem| problem.view == view);
         let of_subject = stage.subject.key.as_ref().and_then(|key| {
@@ -181,9 +183,9 @@ impl Page {
 
     /// Selects an object without leaving the current diagram.
     fn open_object(&mut self, key: Key) {
-        self.run.stage.select(&key);
-        self.run.side.set_selected(Some(key));
-        self.run.side.shows_manifest = false;
+        self.run.diagram_area.select(&key);
+        self.run.details.set_selected(Some(key));
+        self.run.details.shows_manifest = false;
         self.reveal(Tab::Details);
     }
 }
@@ -208,10 +210,10 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page::{Activity, StageAction, testing};
+    use crate::page::{Activity, DiagramAreaAction, testing};
 
     /// Checks the subject after an action, while the Jobs `worst` and `bad` have problems.
-    fn check_subject(activity: Activity, before: &str, action: StageAction, after: &str) {
+    fn check_subject(activity: Activity, before: &str, action: DiagramAreaAction, after: &str) {
         let key = |name: &str| format!("job/default/{name}");
         let problems = Vec::from(["worst", "bad"].map(|name| protocol::ClusterProblem {
             id: name.into(),
@@ -228,17 +230,27 @@ mod tests {
         }));
         let mut page = Page { activity, ..Page::default() };
         page.select(Some(key(before)));
-        page.run.side.set_problems(ProblemList { total: 2, problems, ..ProblemList::default() });
+        page.run.details.set_problems(ProblemList { total: 2, problems, ..ProblemList::default() });
 
         page.apply_stage(action);
         assert_eq!(page.view, View::Job);
-        assert_eq!(page.run.stage.subject.key, Some(key(after)));
+        assert_eq!(page.run.diagram_area.subject.key, Some(key(after)));
     }
 
     #[test]
     fn a_badge_leads_to_the_object_that_has_the_problem() {
-        check_subject(Activity::Playground, "fine", StageAction::ShowProblem(View::Job), "worst");
-        check_subject(Activity::Playground, "bad", StageAction::ShowProblem(View::Job), "bad");
+        check_subject(
+            Activity::Playground,
+            "fine",
+            DiagramAreaAction::ShowProblem(View::Job),
+            "worst",
+        );
+        check_subject(
+            Activity::Playground,
+            "bad",
+            DiagramAreaAction::ShowProblem(View::Job),
+            "bad",
+        );
     }
 
     #[test]
@@ -247,10 +259,15 @@ mod tests {
         check_subject(
             Activity::Lesson(lesson.clone()),
             "fine",
-            StageAction::Show(View::Job),
+            DiagramAreaAction::Show(View::Job),
             "fine",
         );
-        check_subject(Activity::Exam(lesson), "fine", StageAction::ShowProblem(View::Job), "fine");
+        check_subject(
+            Activity::Exam(lesson),
+            "fine",
+            DiagramAreaAction::ShowProblem(View::Job),
+            "fine",
+        );
     }
 
     #[test]
@@ -277,9 +294,11 @@ mod tests {
     fn the_next_tab_gets_the_object_that_was_shown() {
         let mut page = Page { view: View::Pod, ..Page::default() };
         let pod = Some("pod/default/web".to_owned());
-        Rc::make_mut(page.run.stage.boards.entry(View::Pod).or_default()).focus.clone_from(&pod);
+        Rc::make_mut(page.run.diagram_area.boards.entry(View::Pod).or_default())
+            .focus
+            .clone_from(&pod);
 
-        page.apply_stage(StageAction::Show(View::PodTimeline));
+        page.apply_stage(DiagramAreaAction::Show(View::PodTimeline));
         assert_eq!(page.subscriptions()[1].focus, pod);
     }
 
@@ -287,7 +306,7 @@ mod tests {
     fn a_tour_that_has_ended_starts_again() {
         let mut page =
             Page { tour: TourState { done: 4, ..TourState::default() }, ..Page::default() };
-        page.apply_side(SideAction::StartTour);
+        page.apply_side(DetailsAction::StartTour);
         assert!(page.shows(Tab::Details) && page.tour.is_open && page.tour.done == 0);
     }
 }

@@ -20,7 +20,7 @@ use crate::runs::start;
 
 /// The state of the diagram area for one run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct StageState {
+pub struct DiagramAreaState {
     /// The items of each view that the worker has sent. Components use [`Page::board`].
     pub(super) boards: BTreeMap<View, Rc<Board>>,
     /// What the user is working on. The worker finds each diagram's nearest relative of it.
@@ -56,7 +56,7 @@ pub struct StageState {
 
 /// An action that changes the view in the diagram area.
 #[derive(Clone, Debug)]
-pub enum StageAction {
+pub enum DiagramAreaAction {
     /// Switches to a diagram.
     Show(View),
     /// Switches to a diagram, and makes the object behind its problem badge the subject.
@@ -88,7 +88,7 @@ pub enum StageAction {
     GridOptions(GridOptions),
 }
 
-impl StageState {
+impl DiagramAreaState {
     /// Returns whether a diagram is visible, rather than the Resources view or the Resilience test.
     pub fn shows_diagram(&self) -> bool {
         self.resources.is_none() && !self.shows_resilience
@@ -125,7 +125,7 @@ impl StageState {
     }
 
     /// Keeps the previous step's diagrams on screen until this step's arrive.
-    pub(super) fn carry_over(&mut self, previous: StageState, is_same_scene: bool) {
+    pub(super) fn carry_over(&mut self, previous: DiagramAreaState, is_same_scene: bool) {
         self.boards = previous.boards;
         if is_same_scene {
             self.carried = self.boards.keys().copied().collect();
@@ -162,7 +162,7 @@ impl Page {
             return Some(self.allowed().diagnosis.off_text());
         }
 
-        let boards = &self.run.stage.boards;
+        let boards = &self.run.diagram_area.boards;
         if boards.contains_key(&self.view) {
             return None;
         }
@@ -184,8 +184,14 @@ impl Page {
             .map(|view| Subscription {
                 grid_options: self.grid_options,
                 view,
-                subject: self.run.stage.subject.clone(),
-                focus: self.run.stage.focus.get(&view).cloned().or_else(|| self.shared_focus(view)),
+                subject: self.run.diagram_area.subject.clone(),
+                focus: self
+                    .run
+                    .diagram_area
+                    .focus
+                    .get(&view)
+                    .cloned()
+                    .or_else(|| self.shared_focus(view)),
             })
             .collect()
     }
@@ -194,24 +200,24 @@ impl Page {
     /// would choose its own.
     fn shared_focus(&self, view: View) -> Option<Key> {
         let is_shared = self.run.time.is_split() && view == self.view && !view.is_inside();
-        if is_shared { self.run.stage.boards.get(&view)?.focus.clone() } else { None }
+        if is_shared { self.run.diagram_area.boards.get(&view)?.focus.clone() } else { None }
     }
 
-    pub(super) fn apply_stage(&mut self, action: StageAction) {
+    pub(super) fn apply_stage(&mut self, action: DiagramAreaAction) {
         if matches!(
             action,
-            StageAction::Show(_)
-                | StageAction::Open(..)
-                | StageAction::ShowObject(..)
-                | StageAction::Resources(_)
-                | StageAction::OpenDiagram
+            DiagramAreaAction::Show(_)
+                | DiagramAreaAction::Open(..)
+                | DiagramAreaAction::ShowObject(..)
+                | DiagramAreaAction::Resources(_)
+                | DiagramAreaAction::OpenDiagram
         ) {
             self.reveal(Tab::Diagram);
         }
 
-        let stage = &mut self.run.stage;
+        let stage = &mut self.run.diagram_area;
         match action {
-            StageAction::Show(view) => {
+            DiagramAreaAction::Show(view) => {
                 let previous = self.view;
                 let is_previous_current = stage.awaited != Some(previous);
                 self.show(view);
@@ -220,52 +226,52 @@ impl Page {
                     self.continue_from_tab(previous);
                 }
             }
-            StageAction::ShowProblem(view) => {
-                self.apply_stage(StageAction::Show(view));
+            DiagramAreaAction::ShowProblem(view) => {
+                self.apply_stage(DiagramAreaAction::Show(view));
                 self.make_problem_the_subject();
             }
-            StageAction::Open(view, focus) => self.open(view, focus),
-            StageAction::Click(key) => self.click(key),
-            StageAction::Focus(view, key) if key.is_empty() => stage.set_focus(view, None),
-            StageAction::Focus(view, key) => stage.set_focus(view, Some(key)),
-            StageAction::FocusExample(view, key) => {
-                self.apply_stage(StageAction::Focus(view, key));
-                self.run.stage.example_command = self.last_command();
+            DiagramAreaAction::Open(view, focus) => self.open(view, focus),
+            DiagramAreaAction::Click(key) => self.click(key),
+            DiagramAreaAction::Focus(view, key) if key.is_empty() => stage.set_focus(view, None),
+            DiagramAreaAction::Focus(view, key) => stage.set_focus(view, Some(key)),
+            DiagramAreaAction::FocusExample(view, key) => {
+                self.apply_stage(DiagramAreaAction::Focus(view, key));
+                self.run.diagram_area.example_command = self.last_command();
             }
-            StageAction::ShowObject(view, key) => self.open(view, Some(key)),
-            StageAction::Resources(listing) => {
+            DiagramAreaAction::ShowObject(view, key) => self.open(view, Some(key)),
+            DiagramAreaAction::Resources(listing) => {
                 if listing.is_none() {
                     stage.table = Rc::default();
                 }
                 stage.resources = listing;
                 stage.shows_resilience = false;
             }
-            StageAction::Resilience => {
+            DiagramAreaAction::Resilience => {
                 stage.resources = None;
                 stage.shows_resilience = true;
                 self.begin_wide_view();
             }
-            StageAction::FilterResources { selector, filter } => {
+            DiagramAreaAction::FilterResources { selector, filter } => {
                 if let Some(listing) = &mut stage.resources {
                     listing.selector = selector;
                     listing.filter = filter;
                 }
             }
-            StageAction::OpenDiagram => self.closer(),
-            StageAction::GridOptions(grid_options) => self.grid_options = grid_options,
+            DiagramAreaAction::OpenDiagram => self.closer(),
+            DiagramAreaAction::GridOptions(grid_options) => self.grid_options = grid_options,
         }
     }
 
     pub(super) fn show(&mut self, view: View) {
         if view != self.view {
-            self.run.stage.awaited = Some(view);
+            self.run.diagram_area.awaited = Some(view);
         }
         self.view = view;
-        self.run.side.awaiting_selection = false;
-        self.run.stage.return_to_diagram();
-        self.run.stage.forget_inherited(view);
+        self.run.details.awaiting_selection = false;
+        self.run.diagram_area.return_to_diagram();
+        self.run.diagram_area.forget_inherited(view);
 
-        if let Some(board) = self.run.stage.boards.get_mut(&view) {
+        if let Some(board) = self.run.diagram_area.boards.get_mut(&view) {
             Rc::make_mut(board).fit();
         }
     }
@@ -273,18 +279,18 @@ impl Page {
     fn open(&mut self, view: View, focus: Option<Key>) {
         self.show(view);
         match focus {
-            Some(key) => self.run.stage.set_focus(view, Some(key)),
-            None => drop(self.run.stage.focus.remove(&view)),
+            Some(key) => self.run.diagram_area.set_focus(view, Some(key)),
+            None => drop(self.run.diagram_area.focus.remove(&view)),
         }
     }
 
     /// Switches to the diagram and the subject of a step.
     pub(super) fn show_step(&mut self, step: Subscription) {
         self.view = step.view;
-        self.run.stage.set_focus(step.view, step.focus);
+        self.run.diagram_area.set_focus(step.view, step.focus);
         // A component's focus may be only a filter for its decisions.
         if step.subject.key.is_some() || step.view.is_inside() {
-            self.run.stage.subject = step.subject;
+            self.run.diagram_area.subject = step.subject;
         }
     }
 
@@ -297,7 +303,7 @@ impl Page {
             return;
         }
 
-        let stage = &mut self.run.stage;
+        let stage = &mut self.run.diagram_area;
         let shown = stage.boards.get(&previous).and_then(|board| board.focus.clone());
         if let Some(key) = shown.filter(|key| !key.starts_with("namespace/")) {
             stage.focus.insert(self.view, key.clone());
@@ -335,7 +341,7 @@ impl Page {
     /// Follow mode, keeps the current diagram and focuses it on the object if possible.
     pub(super) fn closer(&mut self) {
         // This is how a node is chosen among thousands.
-        if let Some(node) = self.run.side.selected.clone().filter(|key| key.starts_with("node/"))
+        if let Some(node) = self.run.details.selected.clone().filter(|key| key.starts_with("node/"))
             && matches!(self.view, View::Kubelet | View::KubeProxy)
         {
             return self.open(self.view, Some(node));
@@ -344,21 +350,22 @@ impl Page {
         let free = self.may_change_diagram();
         if let Some(view) = self
             .run
-            .side
+            .details
             .selected
             .as_deref()
             .and_then(View::fitting)
             .filter(|view| free || *view == self.view)
         {
-            self.open(view, self.run.side.selected.clone());
+            self.open(view, self.run.details.selected.clone());
         }
     }
 
     /// Returns whether [`Page::closer`] would open another diagram.
     pub fn has_closer_diagram(&self) -> bool {
-        let fitting = self.run.side.selected.as_deref().and_then(View::fitting);
+        let fitting = self.run.details.selected.as_deref().and_then(View::fitting);
         self.may_change_diagram()
-            && fitting.is_some_and(|view| view != self.view || !self.run.stage.shows_diagram())
+            && fitting
+                .is_some_and(|view| view != self.view || !self.run.diagram_area.shows_diagram())
     }
 
     fn may_change_diagram(&self) -> bool {
@@ -375,21 +382,21 @@ impl Page {
             !self.allowed().examples || run.time.story().is_some() || self.view.is_inside();
         let is_chosen = is_guided || self.is_adding_example() || run.time.is_split();
         if !is_chosen && !query::is_figure() {
-            self.run.stage.focus.remove(&View::Application);
+            self.run.diagram_area.focus.remove(&View::Application);
             self.show(View::Application);
         }
     }
 
     /// Shows the Resources view, with all Pods unless it's open already.
     pub(super) fn open_resources(&mut self) {
-        let open = self.run.stage.resources.clone();
+        let open = self.run.diagram_area.resources.clone();
         let listing = open.unwrap_or_else(|| Listing { kind: "Pod".into(), ..Listing::default() });
-        self.apply_stage(StageAction::Resources(Some(listing)));
+        self.apply_stage(DiagramAreaAction::Resources(Some(listing)));
     }
 
     /// Returns whether the terminal's last command came from a diagram's "Add an example" button.
     pub(super) fn is_adding_example(&self) -> bool {
-        self.run.stage.example_command.is_some_and(|id| self.last_command() == Some(id))
+        self.run.diagram_area.example_command.is_some_and(|id| self.last_command() == Some(id))
     }
 
     fn last_command(&self) -> Option<u32> {
@@ -406,7 +413,7 @@ impl Page {
 
         let before = self.run.time.story().map(view_of);
         if let Some(view) = story.as_ref().map(view_of).filter(|view| Some(*view) != before) {
-            if self.view != view || !self.run.stage.shows_diagram() {
+            if self.view != view || !self.run.diagram_area.shows_diagram() {
                 self.show(view);
             }
             self.reveal(Tab::Diagram);
@@ -421,7 +428,7 @@ impl Page {
 
     pub(super) fn resilience_changed(&mut self, message: ResilienceMessage) {
         match message {
-            ResilienceMessage::View(parts) => self.run.stage.resilience = Rc::new(parts),
+            ResilienceMessage::View(parts) => self.run.diagram_area.resilience = Rc::new(parts),
             ResilienceMessage::Edit { name, text, line } => {
                 self.edit(&name, &text);
                 self.editor.draft.line = Some(line);
@@ -437,14 +444,16 @@ impl Page {
             Some(lesson) if self.allowed().hints => lesson.aims.clone(),
             _ => Vec::new(),
         };
-        let differ = self.run.stage.boards.values_mut().filter(|board| *board.aims != aims);
+        let differ = self.run.diagram_area.boards.values_mut().filter(|board| *board.aims != aims);
         differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
     }
 
     /// Copies the differences from the compared branch to every diagram, including that branch's.
     pub(super) fn mark_differences(&mut self) {
         let marks = self.run.time.compared().map_or(&[][..], |compared| &compared.marks);
-        for board in self.run.stage.boards.values_mut().chain([&mut self.run.stage.beside]) {
+        for board in
+            self.run.diagram_area.boards.values_mut().chain([&mut self.run.diagram_area.beside])
+        {
             if **board.differences != *marks {
                 Rc::make_mut(board).differences = Rc::new(marks.to_vec());
             }
@@ -454,7 +463,10 @@ impl Page {
 
 /// Returns the action that opens the Resources view on all objects of a kind.
 pub fn show_all_resources(kind: &str) -> Action {
-    Action::Stage(StageAction::Resources(Some(Listing { kind: kind.into(), ..Listing::default() })))
+    Action::DiagramArea(DiagramAreaAction::Resources(Some(Listing {
+        kind: kind.into(),
+        ..Listing::default()
+    })))
 }
 
 #[cfg(test)]
@@ -465,19 +477,19 @@ mod tests {
     fn a_tab_forgets_the_object_of_the_previous_tab_when_it_closes() {
         let mut page = Page { view: View::Service, ..Page::default() };
         let built_in = Some("service/default/kubernetes".to_owned());
-        let board = page.run.stage.boards.entry(View::Service).or_default();
+        let board = page.run.diagram_area.boards.entry(View::Service).or_default();
         Rc::make_mut(board).focus.clone_from(&built_in);
 
-        page.apply_stage(StageAction::Show(View::Labels));
+        page.apply_stage(DiagramAreaAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, built_in);
 
         page.show_new_workloads();
-        page.apply_stage(StageAction::Show(View::Labels));
+        page.apply_stage(DiagramAreaAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, None);
 
         // The Service diagram has had no frame since, so its board still has the old object.
-        page.apply_stage(StageAction::Show(View::Service));
-        page.apply_stage(StageAction::Show(View::Labels));
+        page.apply_stage(DiagramAreaAction::Show(View::Service));
+        page.apply_stage(DiagramAreaAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, None);
     }
 
