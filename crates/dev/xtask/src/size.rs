@@ -24,17 +24,18 @@ struct Budget {
     all_kb: Option<usize>,
 }
 
-const SCENE_BUDGET: Budget = Budget { live_kb: 1800, all_kb: Some(2200) };
+// Each budget was set 15% above the measured size, so that it's an alarm and not a daily concern.
+const SCENE_BUDGET: Budget = Budget { live_kb: 2060, all_kb: Some(2430) };
 
 /// The other visits, each with its kilobytes until it's live. An address is a URL fragment, a command
 /// that the first screen must have answered, or a scenario file to open through a share link.
 const VISITS: [(&str, usize); 4] = [
     // The first screen includes the terminal.
-    ("", 1500),
-    // That takes nine seconds at 1.6 Mbit/s.
-    ("kubectl get pods", 1800),
-    ("#lesson/self-heal", 3100),
-    ("content/examples/service.yaml", 3100),
+    ("", 1680),
+    // That takes ten seconds at 1.6 Mbit/s.
+    ("kubectl get pods", 1960),
+    ("#lesson/self-heal", 3310),
+    ("content/examples/service.yaml", 3140),
 ];
 
 /// The prefixes of the files that every visit waits for, besides modules.
