@@ -102,7 +102,6 @@ fn fill_nested(text: &str, know: &dyn Fn(&str) -> Known, depth: usize) -> String
 }
 
 #[cold]
-#[inline(never)]
 fn push_mysql_escaped(out: &mut String, value: &str) {
     for character in value.chars() {
         if matches!(character, '\\' | '\'' | '"') {

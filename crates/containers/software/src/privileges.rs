@@ -55,7 +55,6 @@ impl Server {
     }
 
     #[cold]
-    #[inline(never)]
     fn fail_root_step(&mut self, files: &Files<'_>) -> Result<(), String> {
         let fails = |step: &&RootStep| {
             is_refused(step, files.user)

@@ -424,7 +424,6 @@ impl Views {
         }
     }
 
-    #[inline(never)]
     fn set_subject(&mut self, subject: &protocol::Subject) {
         self.world.subject = subject.clone();
         self.lineage = subject.key.as_deref().and_then(subject_of).into_iter().collect();
@@ -435,7 +434,6 @@ impl Views {
     }
 
     /// Points the diagrams at the subject. The first screen has none, so this code can load later.
-    #[inline(never)]
     fn resolve_subject(&mut self) {
         let world = &self.world;
         if let Some(subject) = self.lineage.first().filter(|it| world.contains(it)) {

@@ -204,7 +204,6 @@ impl ApiServer {
     }
 
     #[cold]
-    #[inline(never)]
     fn assume_fields(&mut self, write: &Write, object: &Object, paths: &[String]) {
         // Without the prefix, a Pod's paths also fit its workload's template.
         let paths: Vec<String> =

@@ -39,7 +39,6 @@ pub(crate) fn check(
 }
 
 #[cold]
-#[inline(never)]
 fn find(claim: &PersistentVolumeClaim, class: &StorageClass, program: &str) -> Option<Unsupported> {
     let name = &class.provisioner;
     if is_block(claim) && matches!(program, LOCAL_PATH | MINIKUBE | DOCKER_DESKTOP | NFS) {

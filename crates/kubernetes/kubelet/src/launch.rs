@@ -232,7 +232,6 @@ impl Launch<'_> {
 
     /// Returns the failure if a volume hides the entrypoint script, or the program that it starts.
     #[cold]
-    #[inline(never)]
     fn hidden_program(
         &self,
         command: &[Str],

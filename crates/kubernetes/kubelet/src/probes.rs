@@ -112,7 +112,6 @@ fn probe_spec(spec: &Container, kind: Kind) -> Option<&Probe> {
 /// Expands `$(NAME)` in a probe's command. The prober sees only the spec, so a variable with
 /// `valueFrom` is empty, and one from `envFrom` isn't expanded.
 #[cold]
-#[inline(never)]
 fn expand_command(command: &[Str], spec: &Container) -> Vec<Str> {
     let value =
         |name: &str| spec.env.iter().rfind(|var| var.name == name).map(|var| var.value.as_str());

@@ -140,7 +140,6 @@ impl Kubelet {
     }
 
     #[cold]
-    #[inline(never)]
     fn apply_allocation(&mut self, uid: &Str) {
         let error = self.memory_limit_error(uid);
         let Some(worker) = self.agent.workers.get_mut(uid) else { return };

@@ -276,7 +276,6 @@ impl Kubelet {
 
     /// Returns the hostname for `setHostnameAsFQDN`, or an error if it is too long for the kernel.
     #[cold]
-    #[inline(never)]
     fn qualified_hostname(&self, pod: &api::core::v1::Pod) -> Result<Str, String> {
         let hostname = self.hostname(pod);
         if pod.spec.subdomain.is_empty() || pod.spec.host_network {

@@ -52,7 +52,6 @@ struct Account {
 }
 
 /// Looks a user up in the image's `/etc/passwd` and `/etc/group`.
-#[inline(never)]
 fn account(context: &ImageContext, uid: u32) -> Option<Account> {
     let passwd = account_file(context, "/etc/passwd")?;
     let entry = passwd.lines().find(|line| column(line, 2).parse::<u32>() == Ok(uid))?;

@@ -98,7 +98,6 @@ impl State {
     /// Merges in what other shells changed while this one ran. `inherited` is the state that this
     /// one started with, and `latest` the one that they left. Its own changes take precedence.
     #[cold]
-    #[inline(never)]
     pub fn merge(&mut self, inherited: &State, latest: &State) {
         merge_map(&mut self.vars, &inherited.vars, &latest.vars, |a, b| a == b);
         merge_map(&mut self.aliases, &inherited.aliases, &latest.aliases, |a, b| a == b);

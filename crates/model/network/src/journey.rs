@@ -212,7 +212,6 @@ impl Journey {
 
     /// Replaces the 200 that each proxy logged when it forwarded the request.
     #[cold]
-    #[inline(never)]
     fn correct_proxy_logs(&mut self, world: &mut World<'_>, status: u16) {
         while let Some(proxy) = self.proxy.take() {
             let Proxy { place, client, request, arrived, outer, .. } = *proxy;
@@ -459,7 +458,6 @@ impl Journey {
 
     /// Records a failure that the client's outcome won't show: a lost ping, or a proxy's own request.
     #[cold]
-    #[inline(never)]
     fn note_failure(&mut self, world: &mut World<'_>, outcome: &Outcome) {
         if let (Protocol::Icmp, Outcome::ConnectTimeout(to)) = (self.call.protocol, outcome) {
             self.refusal = Some(Arc::new(Refusal::NoEcho(to.ip())));

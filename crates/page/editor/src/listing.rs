@@ -164,7 +164,6 @@ fn lines_of(manifest: &Json) -> Vec<Line> {
 }
 
 /// Returns a Secret as `kubectl get -o yaml` prints it, but with its values masked.
-#[inline(never)]
 pub fn masked_yaml(secret: &Object) -> String {
     let mut json = secret.to_json();
     json.entry("metadata").remove("managedFields");

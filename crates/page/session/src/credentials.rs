@@ -20,7 +20,6 @@ pub(crate) const REMOVED: &str = "# The sender left this file's contents out of 
 pub(crate) const NOTES_POINTER: &str = ".orrery/notes";
 
 /// Lists what a lesson file reveals. `cluster` is the open one, in which it may have been recorded.
-#[inline(never)]
 pub(crate) fn lesson_contents(file: &str, cluster: Option<&Cluster>) -> LinkContents {
     let mut inventory = Inventory::default();
     if let Some(cluster) = cluster {
@@ -31,7 +30,6 @@ pub(crate) fn lesson_contents(file: &str, cluster: Option<&Cluster>) -> LinkCont
 }
 
 /// Returns whether the review of an export with this file would name it for its likely credentials.
-#[inline(never)]
 pub(crate) fn has_credentials(path: &str, text: &str) -> bool {
     let mut inventory = Inventory::default();
     inventory.add_file(path, text);

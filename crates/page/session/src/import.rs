@@ -59,7 +59,6 @@ pub(crate) enum FolderCluster {
 }
 
 /// Reads a local file, or pasted text if `name` is empty. The error is a message for the user.
-#[inline(never)]
 pub(crate) fn local(name: String, bytes: &[u8]) -> Result<Import, String> {
     if base::path::is_archive(&name) {
         let files = vec![(name, base::bytes::text(bytes))];
@@ -87,7 +86,6 @@ pub(crate) fn local(name: String, bytes: &[u8]) -> Result<Import, String> {
 }
 
 /// Reads a downloaded file. Its address stands for a run, so manifests get a new cluster.
-#[inline(never)]
 pub(crate) fn remote(file: &RemoteFile) -> Result<Import, String> {
     let is_requested = !file.address.is_empty();
     if is_requested && is_folder_address(&file.url) {
@@ -129,7 +127,6 @@ pub(crate) fn decode_upload(contents: &str) -> Result<String, String> {
 
 /// Prepares an uploaded file for the editor. Returns its text and whether it has workloads, or why it
 /// can't be edited.
-#[inline(never)]
 pub(crate) fn for_editor(text: String) -> Result<(String, bool), String> {
     if Report::has_title(&text) {
         return Err(t!("file-run-among-others").into());
@@ -147,14 +144,12 @@ pub(crate) fn for_editor(text: String) -> Result<(String, bool), String> {
 }
 
 /// Returns several files as a folder, if they are notes and the files that go with them.
-#[inline(never)]
 pub(crate) fn as_course(files: &[(String, String)]) -> Option<FolderFiles> {
     let together = FolderFiles { name: String::new(), files: files.to_vec() };
     is_course(&CourseFiles::of_map(&Folder::from(together.clone()).files)).then_some(together)
 }
 
 /// Reads a dropped folder, and returns it with the file to open first. A course may expect a name.
-#[inline(never)]
 pub(crate) fn folder(dropped: FolderFiles) -> Result<(Folder, String), String> {
     let (mut folder, first) = Folder::open(dropped)?;
     let expected_name = course::home_folder(&CourseFiles::of_map(&folder.files));
@@ -170,7 +165,6 @@ pub(crate) fn course_cluster(folder: &Folder) -> Result<Start, String> {
 
 /// Chooses the cluster for a dropped folder, and a notice about that. A course gets a new one, unless
 /// it's a new version of an open folder, or a lesson is being taken or written.
-#[inline(never)]
 pub(crate) fn cluster_for(
     folder: &Folder,
     run: &Run,

@@ -89,7 +89,6 @@ impl Cluster {
 
     /// Returns a component's lines after a revision, or with `None` from its start, oldest first.
     #[cold]
-    #[inline(never)]
     fn component_lines(&self, run: &ComponentRun, after: Option<i64>) -> Vec<(Instant, Str)> {
         let controllers = self.controller_names();
         let writes = self.server.writes().take(WRITES_MAX);

@@ -153,7 +153,6 @@ impl Cluster {
     }
 
     #[cold]
-    #[inline(never)]
     fn scrub(&mut self, volume: &PersistentVolume) {
         if let Some(source) = &volume.spec.host_path {
             for process in self.processes.iter_mut() {

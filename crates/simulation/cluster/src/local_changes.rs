@@ -24,7 +24,6 @@ impl Cluster {
     ///
     /// Other programs may have run meanwhile, so `before` first catches up without the command.
     /// That consumes both clusters.
-    #[inline(never)]
     pub fn has_local_changes(mut self, mut before: Cluster) -> bool {
         before.run_until(before.now());
         for entry in &self.log()[before.log().len()..] {

@@ -147,7 +147,6 @@ impl Cluster {
     }
 
     /// Returns whether an entry fails without the manifests, or writes to their objects.
-    #[inline(never)]
     fn needs_manifests(&self, index: usize, yaml: &Str) -> bool {
         // While an entry waits, the rest of the timeline stays out of the trials.
         let mut without = self.clone();

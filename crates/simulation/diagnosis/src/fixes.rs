@@ -86,7 +86,6 @@ impl Trials {
         self.reaches(cluster, &Goal::Healthy(workload_of(cluster, object).object()), command)
     }
 
-    #[inline(never)]
     fn reaches(&mut self, cluster: &Cluster, goal: &Goal, command: &str) -> bool {
         self.forget_outdated(cluster);
 

@@ -60,7 +60,6 @@ pub(crate) fn has_plain_name(path: &str) -> bool {
 }
 
 /// Returns whether a folder is meant to be read, unlike an application that has a README.
-#[inline(never)]
 pub fn is_course(files: &dyn Files) -> bool {
     let outline = outline(files);
     let chapters: Vec<&str> = outline.chapters.iter().map(|entry| entry.path.as_str()).collect();

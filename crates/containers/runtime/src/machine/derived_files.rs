@@ -50,7 +50,6 @@ pub fn is_derived(key: &str) -> bool {
 impl Machine {
     /// Brings all derived files up to date in a copy of the filesystem of a node with this capacity.
     #[cold]
-    #[inline(never)]
     pub fn write_derived_files(
         &self,
         disk: &mut Arc<Tree>,
@@ -105,7 +104,6 @@ impl Machine {
 
     /// Brings the Pods' cgroups up to date in a copy of the node's filesystem.
     #[cold]
-    #[inline(never)]
     pub fn write_cgroups(&self, disk: &mut Arc<Tree>, now: Instant) {
         let mut files = Tree::new();
         for (uid, sandbox) in self.pods().filter(|(_, sandbox)| sandbox.ready) {
@@ -124,7 +122,6 @@ impl Machine {
     }
 
     #[cold]
-    #[inline(never)]
     fn completed_log_files(&self, complete_log: CompleteLog<'_>, now: Instant) -> Tree {
         let mut files = Tree::new();
         for (uid, sandbox) in self.pods() {
@@ -154,7 +151,6 @@ impl Machine {
 
     /// Returns the files that account for the images, the writable layers and the `emptyDir` volumes.
     #[cold]
-    #[inline(never)]
     fn storage_files(&self) -> Tree {
         let mut files = Tree::new();
         for image in self.images.values() {
@@ -193,7 +189,6 @@ impl Machine {
 
     /// Returns [`PROC_FILES`] for a node with this many millicores and bytes of memory.
     #[cold]
-    #[inline(never)]
     fn proc_files(&self, capacity: (i64, i64), now: Instant) -> Tree {
         let (millicores, memory_bytes) = capacity;
         let total = memory_bytes / 1_024;
@@ -231,7 +226,6 @@ impl Machine {
 
 /// Replaces the derived files whose keys begin with one of `starts`.
 #[cold]
-#[inline(never)]
 fn replace_files(disk: &mut Arc<Tree>, starts: &[&str], files: Tree, now: Instant) {
     let mut stale = Vec::new();
     for start in starts {

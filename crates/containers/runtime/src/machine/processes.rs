@@ -126,7 +126,6 @@ impl Listener {
 impl Machine {
     /// Returns the processes of all running sandboxes and containers.
     #[cold]
-    #[inline(never)]
     pub fn processes(&self, now: Instant) -> Vec<NodeProcess> {
         let mut processes = Vec::new();
         for (uid, sandbox) in self.pods().filter(|(_, sandbox)| sandbox.ready) {

@@ -63,7 +63,6 @@ impl Machine {
 
     /// Describes a port that has refused a connection.
     #[cold]
-    #[inline(never)]
     pub fn closed_port(&self, at: SocketAddr, protocol: Protocol) -> Refusal {
         let port = at.port();
         let mut is_loopback = self.handler_at(at, protocol).is_some_and(|it| it.is_loopback);
@@ -94,7 +93,6 @@ impl Machine {
     /// Writes to the error log of the proxy at an address. `is_nginx` is for the ingress controller,
     /// whose nginx is simulated outside of its container.
     #[cold]
-    #[inline(never)]
     pub fn log_refusal(&mut self, at: SocketAddr, entry: &ErrorEntry<'_>, is_nginx: bool) {
         let is_proxy = |container: &Container| is_nginx || container.serves(at.port());
         let Some(proxy) = self.container_at_mut(at.ip(), &is_proxy) else { return };
@@ -108,7 +106,6 @@ impl Machine {
 
     /// Corrects a line in the access log of the server at an address.
     #[cold]
-    #[inline(never)]
     pub fn correct_log(&mut self, at: SocketAddr, correction: &network::StatusCorrection<'_>) {
         if let Some(server) = self.container_at_mut(at.ip(), &|it| it.serves(at.port())) {
             server.log.correct(correction);

@@ -67,7 +67,6 @@ impl ImageContext {
     }
 
     #[cold]
-    #[inline(never)]
     fn is_plausible(&self, executable: &str) -> bool {
         let name = base_name(executable);
 

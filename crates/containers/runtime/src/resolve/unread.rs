@@ -64,7 +64,6 @@ pub(super) fn report(
 
 /// Marks the files and variables as read that probes and hooks name, also in their mounted scripts.
 #[cold]
-#[inline(never)]
 fn note_handler_inputs(context: &ImageContext, line: &Line<'_>) {
     let inputs = &line.process_env.inputs;
     let mut commands = context.handler_words.join(" ");

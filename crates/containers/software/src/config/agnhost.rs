@@ -16,7 +16,6 @@ use crate::server::{Answer, RAW_METHOD, Row, Server, Term};
 
 /// Configures the server of a subcommand. Returns the error that it exits with.
 #[cold]
-#[inline(never)]
 pub(super) fn configure(server: &mut Server, line: &Line<'_>) -> Result<(), String> {
     match line.words.get(1).map(String::as_str) {
         Some("netexec") => netexec(server, line),
@@ -27,7 +26,6 @@ pub(super) fn configure(server: &mut Server, line: &Line<'_>) -> Result<(), Stri
 
 /// Applies variables such as `SERVE_PORT_80=text`, each of which defines a port and its response.
 #[cold]
-#[inline(never)]
 pub(super) fn porter(server: &mut Server, line: &Line<'_>) {
     let is_json = is_on(line, "--json-response", false);
     let mut rows = Vec::new();

@@ -132,7 +132,6 @@ impl ErrorEntry<'_> {
 impl Server {
     /// Writes the context's refusal to the error log, which is a file if a volume hides the image's link.
     #[cold]
-    #[inline(never)]
     pub(super) fn log_refusal(&self, request: &HttpRequest, at: &mut RequestContext<'_>) {
         let Some((refusal, flavor)) = at.refusal.as_ref().zip(Flavor::of(self)) else { return };
         let entry = ErrorEntry { now: at.now, client: at.client, request, refusal };

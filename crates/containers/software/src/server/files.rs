@@ -100,7 +100,6 @@ impl Server {
 
     /// Finds the first directory on the way to a file, or the file itself, that a worker may not use.
     #[cold]
-    #[inline(never)]
     fn unreadable(&self, file: &str, files: &Files<'_>) -> Option<Refusal> {
         let user = self.worker(files);
         let path = files.real_path(file);
@@ -141,7 +140,6 @@ impl Server {
 
     /// Responds to a path that is a directory or doesn't exist, and records what is there instead.
     #[cold]
-    #[inline(never)]
     fn without_file(
         &self,
         site: &Site<'_>,

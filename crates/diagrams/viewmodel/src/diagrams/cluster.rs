@@ -233,7 +233,6 @@ impl Diagram for Cluster {
 
 impl Cluster {
     /// Brings back a new subject that a limit has hidden, and the node that it runs on.
-    #[inline(never)]
     fn reveal_subject(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
         let Some(subject) = self.subject.as_deref().and_then(crate::subject_of) else { return };
         self.services_changed |= subject.kind == "Service";

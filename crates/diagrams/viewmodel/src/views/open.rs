@@ -114,7 +114,6 @@ impl Open {
     }
 
     /// Marks the item of the subject `key`, or else that of a relative.
-    #[inline(never)]
     pub fn mark_subject(&mut self, world: &World, key: &str, lineage: &[Subject]) {
         let canvas = &self.canvas;
         let mut item = canvas.item_of(key).or(canvas.subject()).cloned();

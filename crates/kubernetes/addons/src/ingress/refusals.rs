@@ -48,7 +48,6 @@ impl IngressController {
 
     /// Records why each of the closest rules didn't take a request.
     #[cold]
-    #[inline(never)]
     pub(super) fn no_rule(&self, request: &HttpRequest) -> Refusal {
         let host = request.hostname();
         let path = request.bare_path();

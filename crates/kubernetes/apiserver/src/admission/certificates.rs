@@ -18,7 +18,6 @@ const CLIENT_SIGNER: &str = "kubernetes.io/kube-apiserver-client";
 
 /// Rejects a request for a client certificate that would bypass RBAC.
 #[cold]
-#[inline(never)]
 pub(super) fn check_subject(request: &CertificateSigningRequest) -> Result<(), Refusal> {
     if request.spec.signer_name == CLIENT_SIGNER
         && let Some(parsed) = pki::Request::of_pem(&request.spec.request.0)
@@ -32,7 +31,6 @@ pub(super) fn check_subject(request: &CertificateSigningRequest) -> Result<(), R
 
 /// Rejects approving or signing a request without that permission for its signer.
 #[cold]
-#[inline(never)]
 pub(super) fn check_signer(
     server: &ApiServer,
     write: &Write,

@@ -14,7 +14,6 @@ use crate::errors::{self, Refusal};
 
 /// Checks a write to the `resize` subresource.
 #[cold]
-#[inline(never)]
 pub(super) fn validate(server: &ApiServer, old: &Object, new: &Object) -> Result<(), Refusal> {
     let (Some(old), Some(pod)) = (old.get::<Pod>(), new.get::<Pod>()) else { return Ok(()) };
     let name = pod.spec.node_name.as_str();

@@ -16,7 +16,6 @@ const BLANKS: [char; 2] = [' ', '\t'];
 /// Returns the value, `None` for an optional key without one, or the kubelet's error. The file must
 /// exist even for an optional key.
 #[cold]
-#[inline(never)]
 pub(super) fn value(
     source: &Source<'_>,
     selector: &FileKeySelector,

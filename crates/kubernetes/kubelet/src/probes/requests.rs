@@ -250,7 +250,6 @@ impl Kubelet {
 
     /// Follows a probe's redirects on the same host. Returns the last reply, or `None` if they don't end.
     #[cold]
-    #[inline(never)]
     fn follow_redirects(
         &mut self,
         address: SocketAddr,

@@ -79,7 +79,6 @@ impl Kubelet {
     }
 
     #[cold]
-    #[inline(never)]
     fn mount_local_directory(&mut self, uid: &Str, mount: &mut Mount, key: &str) {
         mount.sub_path = format!("{key}/{}", mount.sub_path).trim_matches('/').into();
 

@@ -18,7 +18,6 @@ impl Process {
 
     /// Formats the time since the one in `slot`, as `TIMEFORMAT` says.
     #[cold]
-    #[inline(never)]
     pub(super) fn time_report(&self, slot: usize, is_posix: bool, now: Instant) -> String {
         let started = self.slots[slot].parse().map_or(now, Instant);
         let custom = self.get("TIMEFORMAT");

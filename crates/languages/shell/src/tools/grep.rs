@@ -308,7 +308,6 @@ fn compile(invocation: &TextToolCall<'_>, pattern: &str) -> Result<Pattern, Done
 }
 
 #[cold]
-#[inline(never)]
 fn compile_with_backreferences(
     invocation: &TextToolCall<'_>,
     pattern: &str,

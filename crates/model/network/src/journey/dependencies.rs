@@ -40,7 +40,6 @@ impl Dependencies {
 
     /// Replaces the status that the server logged, which assumed that every call succeeds.
     #[cold]
-    #[inline(never)]
     fn correct_log(&self, world: &mut World<'_>, payload: &Payload, status: u16) {
         let Payload::Http(request) = payload else { return };
         let logged = self.responder.respond(&[]).status;

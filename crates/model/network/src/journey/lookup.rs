@@ -75,7 +75,6 @@ impl Journey {
 
     /// Keeps the record of a failed lookup, and returns what the client sees of it.
     #[cold]
-    #[inline(never)]
     pub(super) fn fail_lookup(&mut self, lookup: FailedLookup) -> Outcome {
         let outcome = lookup.outcome();
         self.refusal = Some(Arc::new(Refusal::Lookup(lookup)));

@@ -44,7 +44,6 @@ impl Classroom {
     }
 
     /// Executes a command, or holds it until the assignment's files have arrived.
-    #[inline(never)]
     pub fn handle(
         &mut self,
         command: ClassCommand,

@@ -128,7 +128,6 @@ impl LessonEditor {
         }
     }
 
-    #[inline(never)]
     fn send(&mut self, scratch: &mut Scratch<'_>, out: &mut Outbox) {
         let left_out = self.follow(scratch);
         let run = &mut *scratch.run;
@@ -228,7 +227,6 @@ impl Scratch<'_> {
 
 /// Reloads the running lesson from the editor's text, or reports in the editor why it can't. Returns
 /// whether it has.
-#[inline(never)]
 pub(crate) fn revise(text: &str, run: Option<&mut Run>, out: &mut Outbox) -> bool {
     let Some(problems) = editor::scenario_problems(text) else { return false };
     let is_revised = run.and_then(|run| run.revise_lesson(text)).is_some();
@@ -242,7 +240,6 @@ pub(crate) fn revise(text: &str, run: Option<&mut Run>, out: &mut Outbox) -> boo
 }
 
 /// Returns the problems of the lesson file in a link.
-#[inline(never)]
 pub(crate) fn validate_link(link: &str) -> Vec<DraftProblem> {
     let Ok(Fragment::Share(share)) = parse_fragment(link) else { return Vec::new() };
     let Origin::File(file) = &share.origin else { return Vec::new() };
@@ -250,7 +247,6 @@ pub(crate) fn validate_link(link: &str) -> Vec<DraftProblem> {
 }
 
 /// Returns a lesson file as a SCORM package.
-#[inline(never)]
 pub(crate) fn package(file: &str, site: Vec<NamedBytes>) -> Result<NamedBytes, String> {
     let lesson = Scenario::parse(file).map_err(|error| t!("open-file-error", error))?;
     let fragment = Share::new(Origin::File(file.into())).to_fragment();

@@ -188,7 +188,6 @@ impl Lecture {
     }
 
     /// Creates the run for a stage of a file, which replaces the user's scenes if it opens.
-    #[inline(never)]
     pub(crate) fn open_file(
         &mut self,
         text: &str,
@@ -204,7 +203,6 @@ impl Lecture {
     }
 
     /// Replaces the user's scenes, and sends the text of all.
-    #[inline(never)]
     pub(crate) fn use_scenes(&mut self, texts: &[String], out: &mut Outbox) {
         self.library.set_own(texts);
         self.send_outline(out);

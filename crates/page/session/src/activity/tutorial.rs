@@ -70,7 +70,6 @@ struct Reader {
 
 impl Tutorial {
     /// Handles a command from the tutorial's panel. The next [`Tutorial::update`] sends its result.
-    #[inline(never)]
     pub(crate) fn handle(
         &mut self,
         command: TutorialCommand,
@@ -163,7 +162,6 @@ impl Tutorial {
         self.refresh(workspace, run, out)
     }
 
-    #[inline(never)]
     fn refresh(
         &mut self,
         workspace: &mut Workspace,

@@ -9,7 +9,6 @@ use crate::workspace::explain_download;
 
 impl Downloads {
     /// Resolves a class link, and requests the files that it still lacks.
-    #[inline(never)]
     pub(crate) fn assignment(
         &mut self,
         link: &str,

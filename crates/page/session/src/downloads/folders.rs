@@ -58,7 +58,6 @@ impl OpeningFolder {
     }
 
     /// Returns the folder once its files have arrived. The error is a message for the user.
-    #[inline(never)]
     pub fn advance(
         &mut self,
         fetch: &mut cluster::download::Fetch<'_>,
@@ -162,7 +161,6 @@ pub(crate) fn opened_course(cluster: &Cluster) -> Option<&Checkout> {
 
 /// Returns the address for a downloaded folder's class link. On GitHub, it has the commit and the
 /// [inferences](Outline::inferences).
-#[inline(never)]
 pub(crate) fn class_address(workspace: &Workspace, folder: &str) -> Option<String> {
     let listing = workspace.listing(folder)?;
     let files = is_pinned_address(&listing.address).then(|| CourseFiles::new(workspace, folder));

@@ -62,7 +62,6 @@ impl OpeningLink {
     }
 
     /// Returns the link with its downloads, once they have all arrived. The error is a message for the user.
-    #[inline(never)]
     pub fn advance(&mut self, fetch: &mut Fetch<'_>) -> Result<Option<String>, String> {
         if !self.restore(fetch)? {
             return Ok(None);

@@ -119,7 +119,6 @@ impl Host {
         }
     }
 
-    #[inline(never)]
     pub(super) fn route_author(&mut self, command: AuthorCommand, wall: f64) {
         let answer = match command {
             AuthorCommand::Revise(text) => {

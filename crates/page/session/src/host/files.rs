@@ -70,7 +70,6 @@ impl Host {
     }
 
     /// Opens what a file has turned out to be.
-    #[inline(never)]
     pub(super) fn import(&mut self, import: Result<Import, String>, wall: f64) {
         match import {
             Err(reason) => self.out.refuse(reason),
@@ -127,7 +126,6 @@ impl Host {
     }
 
     /// Opens files for editing, and names those that can't be opened in one notice.
-    #[inline(never)]
     fn upload(&mut self, files: &[(String, String)], wall: f64) {
         let mut failures = Vec::new();
         for (name, contents) in files {
@@ -149,7 +147,6 @@ impl Host {
         }
     }
 
-    #[inline(never)]
     fn open_folder(&mut self, dropped: FolderFiles, wall: f64) {
         let Some(run) = &self.run else { return };
         let (folder, first) = match import::folder(dropped) {

@@ -18,7 +18,6 @@ impl Host {
     }
 
     /// Starts the held commands, in order, as far as their downloads have arrived.
-    #[inline(never)]
     pub(super) fn start_held_commands(&mut self, wall: f64) {
         while let Some(run) = &self.run
             && let Some(command) =

@@ -63,7 +63,6 @@ impl Host {
     }
 
     /// Continues whatever waits for a request.
-    #[inline(never)]
     pub(super) fn receive_download(&mut self, result: FetchResult, wall: f64) {
         if !self.downloads.receive(result) {
             return;
@@ -77,7 +76,6 @@ impl Host {
     }
 
     /// Boots the run that waits for downloads, if they have all arrived.
-    #[inline(never)]
     pub(super) fn boot_downloaded(&mut self, wall: f64) {
         match self.downloads.advance_opening(&mut self.out) {
             Ok(None) => return,

@@ -110,7 +110,6 @@ pub fn quote(cluster: &Cluster, number: u32, wrote_secret: bool) -> Option<Strin
 /// Masks each value of a Helm command but `true`, `false` and the name of a Secret, and everything
 /// after any shell syntax.
 #[cold]
-#[inline(never)]
 fn mask_helm_values(line: &str) -> String {
     let syntax = line.find(|it: char| "'\"\\${;|&<(`#\n".contains(it));
     let mut words: Vec<String> = Vec::new();

@@ -27,7 +27,6 @@ use notes::Notes;
 const QUOTED_COMMANDS: [&str; 4] = ["# Apply {", "# Boot {", "# Request {", "# Terminal("];
 
 /// Lists what an export reveals and lacks. `run` is the open one, which it may be an export of.
-#[inline(never)]
 pub(crate) fn review(
     export: &Export,
     choices: &LinkChoices,

@@ -20,7 +20,6 @@ use crate::run::{Attachments, Run, run_file};
 type Replace<'a> = &'a dyn Fn(&Origin) -> Option<Origin>;
 
 /// Returns an export without the locked lesson's file, or `None` if it can leave as it is.
-#[inline(never)]
 pub(crate) fn conceal(export: &Export, run: Option<&Run>) -> Option<Export> {
     let locked = run.and_then(Run::locked_lesson);
     let hide = |origin: &Origin| without_file(origin, locked);
@@ -56,7 +55,6 @@ pub(crate) fn opens_locked_run(command: &Command) -> bool {
 }
 
 /// Gives a link or a run file the lesson that it lacks, if that is the lesson of the `open` run.
-#[inline(never)]
 pub(crate) fn restore(start: &mut Start, open: &Run) {
     let (Start::Share(text) | Start::File(text) | Start::Report(text)) = start else { return };
     let restored = |origin: &Origin| origin.restored(open.origin());

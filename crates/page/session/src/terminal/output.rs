@@ -170,7 +170,6 @@ impl TerminalContext<'_> {
         }
     }
 
-    #[inline(never)]
     fn problems_text(&mut self, session: usize, format: ProblemsFormat) -> String {
         // The output of a replayed command is about an earlier time, which the views have left.
         let is_awaited = self.running().contains_key(&session)

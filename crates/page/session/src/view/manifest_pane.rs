@@ -54,7 +54,6 @@ impl ManifestPane {
     }
 
     /// Returns the pane's contents, if they have changed.
-    #[inline(never)]
     pub fn update(
         &mut self,
         run: &Run,

@@ -18,7 +18,6 @@ const MANIFESTS_MAX: usize = 8;
 
 impl Workspace {
     /// Opens the manifests that a link's `log` applies, with the last one in front.
-    #[inline(never)]
     pub(super) fn open_applied_manifests(&mut self, log: &[Entry], run: &Run) {
         // Whoever has files in this run already lacks only what an answer has applied.
         let answer_start = run.question().and_then(|question| question.answer_start());

@@ -1,6 +1,4 @@
 //! A folder that was dropped on the page: a Helm chart, a kustomization or plain manifests.
-//!
-//! The entry points aren't inlined, so that the worker loads Helm only on first use.
 
 mod ignored;
 #[cfg(test)]
@@ -75,7 +73,6 @@ impl Rendering {
 }
 
 impl From<FolderFiles> for Folder {
-    #[inline(never)]
     fn from(FolderFiles { name, files }: FolderFiles) -> Folder {
         let mut folder = Folder { name, ..Folder::default() };
         folder
@@ -112,7 +109,6 @@ fn is_yaml(path: &str) -> bool {
 
 impl Folder {
     /// Unpacks what was dropped if it is one archive, and chooses the file to show first.
-    #[inline(never)]
     pub fn open(dropped: FolderFiles) -> Result<(Folder, String), String> {
         let mut folder = Folder::from(dropped);
         let archive = folder
@@ -170,7 +166,6 @@ impl Folder {
     }
 
     /// Returns the folder with the files that it has now in the home directory.
-    #[inline(never)]
     pub(super) fn as_in(&self, home: &Files) -> Folder {
         let mut current = self.clone();
         current.set_files(archive::below(home, &self.in_home("")));
@@ -198,7 +193,6 @@ impl Folder {
     }
 
     /// Renders the chart or kustomization that a file belongs to, or else the plain manifests.
-    #[inline(never)]
     pub(super) fn render(&self, path: &str, revision: Revision) -> EditorReply {
         let text = self.files.get(path).map(|contents| decode(contents)).unwrap_or_default();
         if scenario::is_scenario(&text) && course::text_kind(path, &text) == course::TextKind::Other
@@ -318,7 +312,6 @@ impl Folder {
 
     /// Returns the files that `line` doesn't get, because they're ignored and it doesn't name them.
     /// Like those of `home`, which has the current files, the paths are in the home directory.
-    #[inline(never)]
     pub fn ignored(&self, home: &Files, line: &str, cluster: &Cluster) -> Vec<Str> {
         let current = self.as_in(home);
         let mut allowed = current.allowed_for(line, cluster);
@@ -385,7 +378,6 @@ impl Folder {
     }
 
     /// Returns the files that aren't ignored, and those that `line` names.
-    #[inline(never)]
     fn allowed_for(&self, line: &str, cluster: &Cluster) -> Files {
         let root = cluster.terminal_path(&format!("~/{}", self.name)) + "/";
         let mut named = Vec::new();

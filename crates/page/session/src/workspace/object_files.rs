@@ -12,7 +12,6 @@ use crate::run::Run;
 
 impl Workspace {
     /// Opens an object's file at the field that makes the object fail, if that is known.
-    #[inline(never)]
     pub(super) fn open_problem(&mut self, key: &str, run: &Run) -> Option<String> {
         let place = FieldRef::read(run.cluster(), key, "").ok()?;
         let chain = diagnosis::findings(run.cluster(), &place);
@@ -31,7 +30,6 @@ impl Workspace {
 
     /// Opens an object's file, with the cursor on the first of `fields` that the file has, or else on
     /// the object's first line. Returns the notice of [`Workspace::open_file_of`].
-    #[inline(never)]
     pub(super) fn open_object(&mut self, key: &str, fields: &[Path], run: &Run) -> Option<String> {
         let place = FieldRef::read(run.cluster(), key, "").ok()?;
         let notice = self.open_file_of(key, &place, run);

@@ -30,7 +30,6 @@ pub(super) struct Covered {
 impl Workspace {
     /// Writes the private files that commands will use after `input`, for which the user typed
     /// `line`. Returns notices about the files that enter links unexpectedly, or stay out of them.
-    #[inline(never)]
     pub(super) fn hand_over_private(
         &mut self,
         line: &str,

@@ -64,7 +64,6 @@ impl Action {
 
 impl Workspace {
     /// Compares the current step's solution with the files as the editor shows them.
-    #[inline(never)]
     pub(super) fn show_solution(&mut self, run: &Run) -> Option<Message> {
         let lesson = run.lesson()?;
         let mut cluster = run.cluster().clone();
@@ -80,7 +79,6 @@ impl Workspace {
     }
 
     /// Makes one of the changes that were last shown, or returns why it can't.
-    #[inline(never)]
     pub(super) fn make_change(&mut self, index: usize, run: &mut Run) -> Result<(), String> {
         match self.solution.get(index).cloned() {
             Some(Action::EditFile(edit)) => self.change_file(edit, run),
@@ -127,7 +125,6 @@ impl Workspace {
 
     /// Puts the manifests of a step that was just skipped into its files, for the steps that go on
     /// with them. A file that the learner has edited stays as it is.
-    #[inline(never)]
     pub(super) fn fill_in_skipped_manifest(&mut self, run: &Run) {
         let Some(lesson) = run.lesson() else { return };
         let Some((step_file, manifest)) = lesson.skipped_manifest() else { return };

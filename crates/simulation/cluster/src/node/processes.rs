@@ -36,7 +36,6 @@ const PODLESS: [(ComponentKind, u32); 4] = [
 impl Cluster {
     /// Returns the processes of a node that has power, ordered by PID.
     #[cold]
-    #[inline(never)]
     pub(crate) fn processes_of(&self, node: &str) -> Vec<NodeProcess> {
         let Some(kubelet) = self.kubelet(node).filter(|_| self.has_power(node)) else {
             return Vec::new();
@@ -124,7 +123,6 @@ impl Cluster {
 
     /// Adds the files that follow from a node's state to a copy of its filesystem.
     #[cold]
-    #[inline(never)]
     pub(crate) fn write_derived_files(&self, node: &str, files: &mut Arc<Tree>) {
         let Some(kubelet) = self.kubelet(node) else { return };
         let config = kubelet.config();

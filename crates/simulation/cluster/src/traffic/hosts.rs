@@ -185,7 +185,6 @@ impl Hosts<'_> {
 
     /// Answers a request to a port of a node's kubelet, if that is running.
     #[cold]
-    #[inline(never)]
     fn answer_as_kubelet(&self, place: &Place, payload: &Payload, now: Instant) -> Option<Reply> {
         let process = self.kubelets.process(self.nodes.pid(&place.node)? - self.first)?;
         let is_health_port = place.at.port() == KUBELET_HEALTH_PORT;

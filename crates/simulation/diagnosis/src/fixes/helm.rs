@@ -21,7 +21,6 @@ const WRITES_MAX: usize = 10_000;
 
 /// Puts a rollback first if the last upgrade changed the object, and marks the fixes that edit it.
 #[cold]
-#[inline(never)]
 pub fn fixes(cluster: &Cluster, object: &Object, release: &str, mut fixes: Vec<Help>) -> Vec<Help> {
     let meta = object.meta();
     let is_object = |operand: &String| operand.rsplit('/').next() == Some(meta.name.as_str());

@@ -105,7 +105,6 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
 
 /// Removes the failures that a problem may account for. Returns the number of objects visited.
 #[cold]
-#[inline(never)]
 fn remove_explained(
     cluster: &Cluster,
     problem: &Problem,

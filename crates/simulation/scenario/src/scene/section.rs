@@ -27,7 +27,6 @@ struct StepDefaults {
 
 impl Section {
     /// Reads the section, and reports its errors.
-    #[inline(never)]
     pub(crate) fn read(fields: Fields<'_>) -> Section {
         let text = |key| fields.text(key).map(|text| text.trim().to_owned()).unwrap_or_default();
         let outline = SceneOutline {

@@ -54,7 +54,6 @@ pub struct TaskAttempt {
 
 impl TaskAttempt {
     /// Evaluates the checks if that is due, and returns whether they have ever passed together.
-    #[inline(never)]
     pub fn evaluate(&mut self, world: &CheckContext<'_>) -> bool {
         let now = world.cluster.now();
         if self.has_passed || now < self.next_evaluation {

@@ -65,7 +65,6 @@ impl SceneTimer {
         Ok(())
     }
 
-    #[inline(never)]
     fn play_next(&mut self, scene: &mut Scene) -> Result<(), String> {
         let mut trial = match self.trial.take() {
             Some(trial) => trial,

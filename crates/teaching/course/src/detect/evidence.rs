@@ -36,7 +36,6 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
-    #[inline(never)]
     pub fn of(text: &str) -> Evidence {
         let text = text.trim_start_matches('\u{feff}').trim_start();
         let mut evidence = Evidence::default();

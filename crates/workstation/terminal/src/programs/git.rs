@@ -21,8 +21,7 @@ const CLONE_OPTIONS: &str = "b:=branch q=quiet --depth: --single-branch --no-tag
 /// Git's exit code for a fatal error.
 const FATAL: i32 = 128;
 
-/// Runs `git`. Not inlined, so that the worker loads it only on first use.
-#[inline(never)]
+/// Runs `git`.
 pub(super) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
     let words: Vec<&str> = call.words[1..].iter().map(String::as_str).collect();
     match words[..] {

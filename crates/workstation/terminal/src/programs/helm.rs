@@ -104,8 +104,7 @@ pub(super) fn subcommands() -> Vec<(String, String)> {
     SUBCOMMANDS.iter().map(|command| (command.name().into(), command.brief.into())).collect()
 }
 
-/// Runs `helm`. Not inlined, so that the worker loads it only on first use.
-#[inline(never)]
+/// Runs `helm`.
 pub(super) fn run(cx: &mut Cx<'_>, call: &Call) -> Result<Outcome> {
     dispatch(cx, &call.words[1..], call).map_err(as_helm_error)
 }

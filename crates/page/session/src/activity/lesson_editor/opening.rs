@@ -12,7 +12,6 @@ use crate::workspace::Workspace;
 
 /// Returns the run in which a new draft is written, and a notice about what the draft lacks. Returns
 /// `None` while a chapter's files are being downloaded.
-#[inline(never)]
 pub(crate) fn open(
     source: &DraftSource,
     run: &Run,

@@ -37,7 +37,6 @@ impl LessonEditor {
     }
 
     /// Reads a stored draft, or a recording of the releases that had no editor.
-    #[inline(never)]
     fn parse(text: &str) -> Option<Box<LessonEditor>> {
         let stored = Json::parse(text.as_bytes()).ok()?;
         let number = |key: &str| usize::try_from(stored.get(key)?.as_i64()?).ok();

@@ -9,7 +9,6 @@ use crate::run::StartError;
 
 impl Lecture {
     /// Creates the run for a stage of the scene file in a share link.
-    #[inline(never)]
     pub(super) fn open_link(
         &mut self,
         link: &str,
@@ -32,7 +31,6 @@ pub(crate) fn redirect(start: &Start, player: &ScenePlayer) -> Option<Message> {
 }
 
 /// Returns the link of a scene file in the editor, or its errors.
-#[inline(never)]
 pub(crate) fn link_or_problems(text: &str) -> Message {
     match Scene::parse(text) {
         Ok(scene) => Message::Files(FileMessage::SceneLink(scene.link().unwrap_or_default())),

@@ -16,7 +16,6 @@ use crate::run::Run;
 const FILE_NAME: &str = "my-scene.yaml";
 
 /// Opens a scene with a step for each bookmark. Its first lines say what it lacks.
-#[inline(never)]
 pub(crate) fn open_in_editor(run: &Run, bookmarks: &[SceneBookmark], out: &mut Outbox) {
     let RecordedScene { text, notes } = match record(run, bookmarks) {
         Ok(scene) => scene,

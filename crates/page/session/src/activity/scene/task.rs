@@ -55,7 +55,6 @@ impl Lecture {
 
     /// Creates the run for what follows [`protocol::SCENE_CLUSTER`] in a URL fragment. It opens at the
     /// end of that stage, without a player.
-    #[inline(never)]
     pub(super) fn open_cluster(&mut self, path: &str) -> Result<Run, StartError> {
         let SceneRun { mut run, player } = self.open_address(&format!("{SCENE}{path}"))?;
         let scene = self.library.scene_at(player.address)?;

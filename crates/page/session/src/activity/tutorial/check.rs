@@ -53,7 +53,6 @@ impl Tutorial {
         matches!(self.check, Some(CheckJob::Playing(..)))
     }
 
-    #[inline(never)]
     fn await_course_files(
         &self,
         mut paths: Vec<String>,
@@ -87,7 +86,6 @@ impl Tutorial {
 }
 
 /// Plays the chapters for one time slice. Returns the job, unless it has finished.
-#[inline(never)]
 fn play_course(
     mut check: Box<Check>,
     reported: Option<(u32, u32)>,

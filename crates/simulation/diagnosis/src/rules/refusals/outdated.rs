@@ -20,7 +20,6 @@ use crate::rules::services;
 
 /// Returns whether something that decided a failure has changed. `explained` has its cause.
 #[cold]
-#[inline(never)]
 pub fn is_outdated(cluster: &Cluster, failure: &FailedRequest, explained: &Finding) -> bool {
     let at = failure.at;
     let service = explained.follows.iter().filter(|it| it.kind == Service::INFO);
