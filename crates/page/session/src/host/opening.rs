@@ -352,7 +352,7 @@ manifests: |
         author.cluster_mut().run_for(base::Duration::secs(command_secs));
         author.cluster_mut().command(cluster::Command::Terminal("kubectl create cm own".into()));
         author.cluster_mut().run_for(base::Duration::secs(60));
-        let link = author.share_at(&author.cluster()).to_fragment();
+        let link = author.share_at(author.cluster()).to_fragment();
 
         let mut host = Host::default();
         host.preload();

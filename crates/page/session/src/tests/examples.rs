@@ -211,7 +211,7 @@ impl Page {
 
     /// Compares all diagrams with the API objects. The page's own also shows recent history.
     fn check_pictures(&self, state: &str, tally: &Mutex<Tally>) -> Vec<String> {
-        let cluster = &self.host.run().unwrap().cluster();
+        let cluster = self.host.run().unwrap().cluster();
         let shown = Subscription::new(self.view, self.board.focus.clone());
         let mut found = true_pictures::check_all(cluster, &shown);
         found.merge(true_pictures::check_board(cluster, self.view, &self.board));

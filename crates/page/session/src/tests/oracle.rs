@@ -137,7 +137,7 @@ fn explore(seed: u64, settings: &Settings) -> Report {
 /// runs, so a statement is false only if it's also false when the user pauses to read it.
 fn judge(page: &mut LivePage) -> Vec<Statement> {
     let judge = |page: &LivePage| {
-        State { api: &page.api, cluster: &page.run.cluster(), shown: &page.shown }.judge()
+        State { api: &page.api, cluster: page.run.cluster(), shown: &page.shown }.judge()
     };
     let statements = judge(page);
     if statements.iter().all(|statement| statement.result.is_ok()) {

@@ -192,7 +192,7 @@ fn the_subject_is_never_folded_away() {
         let subject = Subject::object(Some(key.into()));
         let shown = [Subscription { subject, ..Subscription::new(view, None) }];
         let (_, board) =
-            super::true_pictures::boards(&page.host.run().unwrap().cluster(), &shown).remove(0);
+            super::true_pictures::boards(page.host.run().unwrap().cluster(), &shown).remove(0);
         let scene = diagram::layout(view, &board, diagram::Size { w: 606.0, h: 352.0 });
         if !scene.items().any(|item| protocol::object_of(&item.key) == key) {
             folded.push((view, key));

@@ -133,7 +133,7 @@ fn pictures(page: &Page) -> Vec<Export> {
         let markup = svg(&scene, &board.answer, STYLE);
         Export::Rendering { markup, text: svg_text(&scene, &board.answer) }
     };
-    let boards = true_pictures::boards(&page.host.run().unwrap().cluster(), &views);
+    let boards = true_pictures::boards(page.host.run().unwrap().cluster(), &views);
     boards.into_iter().map(picture).collect()
 }
 

@@ -91,7 +91,7 @@ fn check_together(page: &mut Page, examples: &[(View, Example)]) {
         let focus = page.board.focus.as_deref().filter(|_| !example.focus.is_empty());
         assert!(focus.is_none_or(|key| key.contains("/orrery-")), "{view:?}: {focus:?}");
 
-        let cluster = &page.host.run().unwrap().cluster();
+        let cluster = page.host.run().unwrap().cluster();
         tally.add("example", true_pictures::check_board(cluster, *view, &page.board));
     }
 

@@ -190,7 +190,7 @@ fn a_claim_that_waits_for_a_rejected_pod_leads_to_the_quota() {
     let claim = "persistentvolumeclaim/default/data-db-0";
     check_summary(&mut page, View::Storage, claim, "…exceed ResourceQuota few.");
 
-    let cluster = &page.host.run().unwrap().cluster();
+    let cluster = page.host.run().unwrap().cluster();
     let place = diagnosis::FieldRef::read(cluster, claim, "").unwrap();
     let chain = diagnosis::diagnose(cluster, &place);
     assert!(matches!(chain.last().unwrap().cause, diagnosis::Cause::QuotaExceeded { .. }));

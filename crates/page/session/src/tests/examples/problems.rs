@@ -634,7 +634,7 @@ fn a_key_that_has_been_added_is_no_longer_called_missing() {
     expect(&mut page, "… | Deployment web | …has no key user…");
 
     page.run(r#"kubectl patch secret db -p '{"stringData":{"user":"b"}}'"#).unwrap();
-    let cluster = &page.host.run().unwrap().cluster();
+    let cluster = page.host.run().unwrap().cluster();
     let report = diagnosis::problems::scan(cluster, &diagnosis::problems::Watchlist::of(cluster));
     let cause = report.problems[0].explain(cluster).unwrap();
     assert!(cause.contains("the kubelet will try again"), "{cause}");

@@ -31,7 +31,7 @@ impl Sample {
     }
 
     fn errors(&self, shown: &Shown) -> Vec<String> {
-        let state = State { api: &self.0.api, cluster: &self.0.run.cluster(), shown };
+        let state = State { api: &self.0.api, cluster: self.0.run.cluster(), shown };
         state.judge().into_iter().filter_map(|statement| statement.result.err()).collect()
     }
 
