@@ -69,6 +69,7 @@ test("look back, ask there, act there and go on with the old branch, by mouse", 
   await pods(page, 5);
   await page.locator("span.fork", { hasText: "one is enough" }).waitFor();
   assert.deepEqual(await boxes(), before, "nor does a second branch");
+  await page.locator(".terminal .elsewhere", { hasText: "--replicas=1" }).getByText("on another branch").waitFor();
   assertQuiet(opened);
 });
 

@@ -137,7 +137,8 @@ impl Page {
         match command_id {
             Some(id) => {
                 self.offer_follow(id, FollowCommand::Change(Some(number)));
-                Rc::make_mut(&mut self.terminal).correct_time(id, at);
+                let (branch, _) = self.shown();
+                Rc::make_mut(&mut self.terminal).correct_time(id, (branch, at));
             }
             None => (self.run.edited, self.run.edited_at) = (Some(number), at),
         }

@@ -141,6 +141,14 @@ impl Track {
         branch == of || at <= self.parted(branch, of)
     }
 
+    /// Like [`Track::is_on`], for a command that was entered on `branch`. The one that started that branch
+    /// has the time of the fork, but no older branch has it.
+    pub fn has_command(&self, of: u32, branch: u32, at: Micros) -> bool {
+        let fork = self.branch(branch).and_then(|branch| branch.from);
+        let has_started_newer = of < branch && fork.is_some_and(|(_, forked)| forked == at);
+        self.is_on(of, branch, at) && !has_started_newer
+    }
+
     /// Returns the time at which two branches diverged.
     pub fn parted(&self, branch_id: u32, other: u32) -> Micros {
         protocol::parted(|id| self.branch(id)?.from, branch_id, other)

@@ -73,7 +73,7 @@ pub fn elsewhere(page: &Page) -> Vec<Labels> {
 /// Returns the label of a command that ran after the displayed time or on another branch.
 pub fn elsewhere_label(page: &Page, (branch, at): When) -> Option<&'static str> {
     let (shown, now) = page.shown();
-    if !page.run.time.track.is_on(shown, branch, at) {
+    if !page.run.time.track.has_command(shown, branch, at) {
         return Some(t!("web-terminal-other-branch"));
     }
     (page.run.time.look().is_some() && at > now).then_some(t!("web-terminal-later"))

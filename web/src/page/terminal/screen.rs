@@ -228,11 +228,11 @@ impl TerminalScreen {
         }
     }
 
-    /// Gives a command that has just started its exact time. The page's clock lags behind, which
-    /// would put the command before the branch that undoes it.
-    pub fn correct_time(&mut self, id: u32, exact: Micros) {
-        if let Some(Entry { reads: None, when: Some((_, time)), .. }) = self.entry_mut(id) {
-            *time = exact;
+    /// Gives a command that has just started its branch and its exact time. In the past, it has started
+    /// a new branch. And the page's clock lags behind, which would put it before the branch that undoes it.
+    pub fn correct_time(&mut self, id: u32, exact: When) {
+        if let Some(Entry { reads: None, when: Some(when), .. }) = self.entry_mut(id) {
+            *when = exact;
         }
     }
 
