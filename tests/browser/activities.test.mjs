@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
-import { door, drop, find, present } from "./hands.mjs";
+import { autosaved, door, drop, find, present } from "./hands.mjs";
 import { assertQuiet, close, open, openTab, play, press, type, violations } from "./harness.mjs";
 
 after(close);
@@ -106,6 +106,23 @@ test("Back, Forward and a reload enter and leave every activity", async () => {
   await page.locator(".terminal").getByText('"mine" deleted').waitFor();
   await page.locator(".terminal").getByText("configmap/mine created").waitFor();
   assertQuiet(opened);
+});
+
+test("after a reload in a lesson, Playground returns to the cluster that came from a link", async () => {
+  const { page } = await open("#cluster/pod/1");
+  await page.locator("[role=treeitem]").first().waitFor({ state: "attached" });
+  await type(page, "kubectl create configmap mine");
+  await autosaved(page, "configmap mine");
+
+  await door(page, "Learn");
+  await page.getByRole("button", { name: /^Self-healing/ }).first().click();
+  await page.locator(".lesson .prose").first().waitFor();
+  await page.reload();
+  await page.locator(".lesson .prose").first().waitFor();
+
+  await press(page, "Learn");
+  await door(page, "Playground");
+  await page.locator(".terminal").getByText("configmap/mine created").waitFor();
 });
 
 test("a reload keeps a half-typed command, and Back leaves no dialog open", async () => {

@@ -54,9 +54,29 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     use_visits(page, bus);
     use_slide_position(page);
     use_scene_origin(page, bus);
+    use_home(page, bus);
     use_effect_with(page.title(), |title| {
         if let Some(document) = dom::document() {
             document.set_title(title);
+        }
+    });
+}
+
+/// Keeps the playground's run, so that a lesson still leads back to it after a reload.
+#[hook]
+fn use_home(page: &Page, bus: &Bus) {
+    const KEY: &str = "orrery:home";
+
+    let act = bus.act.clone();
+    use_effect_with((), move |()| {
+        if let Some(run) = storage(true).and_then(|tab| tab.get_item(KEY).ok()?) {
+            act.emit(Action::Navigation(NavigationAction::HadHome(run)));
+        }
+    });
+    use_effect_with(page.navigation.home.clone(), |run| {
+        if let Some(tab) = storage(true) {
+            // If storage is full, Playground opens the default run.
+            let _ = tab.set_item(KEY, run);
         }
     });
 }

@@ -50,7 +50,7 @@ pub struct NavigationState {
     /// The screen that stays until the run of `address` has opened.
     held_screen: Option<Screen>,
     /// The run that was the user's playground most recently.
-    home: String,
+    pub home: String,
     /// The run from which the lecture was opened.
     pub before_lecture: String,
     /// The mode from which a visit began.
@@ -91,6 +91,8 @@ pub enum NavigationAction {
     },
     /// The page has loaded in a scene that this tab opened from the run with this address.
     CameFrom(String),
+    /// The page has loaded in a tab whose playground last had the run with this address.
+    HadHome(String),
     /// Presents the tutorial's notes, from the slide with this index.
     Slides(usize),
     /// A tutorial is about to open in the current run.
@@ -255,6 +257,7 @@ impl Page {
             NavigationAction::Refused(open_run) => self.cancel_opening(open_run),
             NavigationAction::Redirected { from, to } => self.navigation.redirect(from, to),
             NavigationAction::CameFrom(run) => self.navigation.before_lecture = run,
+            NavigationAction::HadHome(run) => self.navigation.home = run,
             NavigationAction::Slides(slide) => self.navigation.push_mode(Some(Mode::Slide(slide))),
             NavigationAction::ReadHere if self.screen() == Screen::Play && self.visit.is_none() => {
                 self.remember_home();

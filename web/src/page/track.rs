@@ -141,12 +141,12 @@ impl Track {
         branch == of || at <= self.parted(branch, of)
     }
 
-    /// Like [`Track::is_on`], for a command that was entered on `branch`. The one that started that branch
-    /// has the time of the fork, but no older branch has it.
-    pub fn has_command(&self, of: u32, branch: u32, at: Micros) -> bool {
-        let fork = self.branch(branch).and_then(|branch| branch.from);
-        let has_started_newer = of < branch && fork.is_some_and(|(_, forked)| forked == at);
-        self.is_on(of, branch, at) && !has_started_newer
+    /// Like [`Track::is_on`], for a command that was entered on branch `of`. The one that started that
+    /// branch has the time of the fork, but no older branch has it.
+    pub fn has_command(&self, branch: u32, of: u32, at: Micros) -> bool {
+        let fork = self.branch(of).and_then(|of| of.from);
+        let has_started_newer = branch < of && fork.is_some_and(|(_, forked)| forked == at);
+        self.is_on(branch, of, at) && !has_started_newer
     }
 
     /// Returns the time at which two branches diverged.
