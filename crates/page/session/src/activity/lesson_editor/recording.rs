@@ -104,9 +104,10 @@ impl LessonEditor {
     pub(super) fn follow(&mut self, scratch: &Scratch<'_>) -> Vec<String> {
         let Scratch { run, workspace, .. } = scratch;
         let progress = scratch.progress();
-        let (Some(step), false) = (self.selected, run.is_fast_forwarding()) else {
+        if run.is_fast_forwarding() {
             return Vec::new();
-        };
+        }
+        let Some(step) = self.selected else { return Vec::new() };
         let Some(mut recording) = self.recording.take_if(|recording| recording.read_at != progress)
         else {
             return Vec::new();
@@ -150,7 +151,9 @@ impl LessonEditor {
     ) -> Vec<String> {
         // A command that only looks at a file is the solution until there is another.
         let previous = std::mem::take(&mut recording.needed_files);
-        previous.iter().for_each(|name| self.draft.remove_starter_file(name));
+        for name in &previous {
+            self.draft.remove_starter_file(name);
+        }
 
         if !missing.is_empty()
             && let Some(start) = recording.start(&self.draft, step)
