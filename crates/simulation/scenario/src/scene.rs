@@ -10,6 +10,7 @@ mod excerpt;
 mod futures;
 mod limits;
 mod section;
+mod source_map;
 mod stage;
 mod task;
 #[cfg(test)]
@@ -31,6 +32,7 @@ pub use commands::is_query;
 pub use futures::{StepFuture, StepFutures, without_change};
 pub use limits::within_scene_limits;
 pub(crate) use section::Section;
+pub use source_map::{SceneField, SceneMistake, ScenePlace, SceneSourceMap};
 pub use stage::plain_sentence;
 pub use task::{SceneTask, TaskAttempt};
 pub use timing::SceneTimer;

@@ -8,7 +8,7 @@ use protocol::{
     Command, FIRST_OWN_SCENE, Item, Key, Model, PartSelector, SceneAddress, SceneCommand,
     StageOutline, object_of,
 };
-use scenario::{Finding, Scene, Validation};
+use scenario::{Finding, Scene, SceneField, SceneMistake, ScenePlace, Validation};
 
 use crate::still::VirtualWorker;
 
@@ -32,59 +32,101 @@ pub struct SceneCheck {
 
 /// Plays a scene file. Fails if it can't be parsed or opened.
 pub fn check_scene(text: &str) -> Result<SceneCheck, String> {
-    Scene::parse(text).map_err(|invalid| invalid.to_string())?;
+    let scene = Scene::parse(text).map_err(|invalid| invalid.to_string())?;
+    let review = review(&scene, &mut |_, _| {}).map_err(|refusal| refusal.message)?;
+
+    let findings = |mistakes: Vec<SceneMistake>| {
+        mistakes.into_iter().map(|mistake| finding(&scene, mistake)).collect()
+    };
+    let validation = Validation {
+        steps: scene.outline.steps.len(),
+        findings: findings(review.mistakes),
+        ..Validation::default()
+    };
+    Ok(SceneCheck { validation, warnings: findings(review.guesses) })
+}
+
+/// What playing a scene has revealed.
+#[derive(Default)]
+pub(super) struct Review {
+    /// What makes the scene invalid.
+    pub mistakes: Vec<SceneMistake>,
+    /// What the simulator had to guess, each at the first stage that needed it.
+    pub guesses: Vec<SceneMistake>,
+}
+
+/// Plays a scene, for `orrery lesson check` and for the editor. Passes the index and the still of
+/// each stage to `on_stage` as soon as it has ended. Fails if the manifests are rejected, or the
+/// scene exceeds a limit.
+pub(super) fn review(
+    scene: &Scene,
+    on_stage: &mut dyn FnMut(usize, Still),
+) -> Result<Review, SceneMistake> {
+    let refusal = |message| SceneMistake { place: ScenePlace::Scene, message };
     let mut worker = VirtualWorker::default();
-    worker.send(Command::UseScenes(vec![text.into()]))?;
-
-    // The host keeps the times that it measures here.
-    let end = SceneAddress { scene: FIRST_OWN_SCENE, step: usize::MAX, stage: usize::MAX };
-    let scene = worker.host.lecture.scene_at(end)?.clone();
-    let mut reports = scene.verify()?;
-    let task_report = reports.split_off(scene.steps.len()).pop();
-
-    let mut check = SceneCheck::default();
-    check.validation.steps = scene.outline.steps.len();
-    let mut guesses = BTreeSet::new();
+    worker.send(Command::UseScenes(vec![scene.text.to_string()])).map_err(refusal)?;
 
     let mut subjects = Subjects::default();
+    let mut undrawn_parts = Vec::new();
     let mut viewer = Viewer::new(&mut worker);
     viewer.frame_ms = FRAME_MS;
-
-    for ((address, stage), mut report) in scene.stages(FIRST_OWN_SCENE).zip(reports) {
-        report.problems.extend(watch(&mut viewer, &mut subjects, address, stage)?);
-        report.guesses.retain(|guess| guesses.insert(guess.clone()));
-
-        let step = &scene.outline.steps[address.step];
-        let finding = |what: String| Finding {
-            step: step.name.as_str().into(),
-            what: if step.stages.len() > 1 {
-                format!("stage {}: {what}", address.stage + 1)
-            } else {
-                what
-            },
-        };
-        check.validation.findings.extend(report.problems.into_iter().map(finding));
-        check.warnings.extend(
-            report.guesses.iter().map(|guess| finding(format!("the simulator guessed: {guess}"))),
-        );
+    for (index, (address, stage)) in scene.stages(FIRST_OWN_SCENE).enumerate() {
+        let watched = watch(&mut viewer, &mut subjects, index, address, stage);
+        let (still, undrawn) = watched.map_err(|reason| stage_refusal(scene, index, reason))?;
+        undrawn_parts.push(undrawn);
+        on_stage(index, still);
     }
 
-    if let Some(report) = task_report {
-        let finding = |what: String| Finding { step: "task".into(), what };
-        check.validation.findings.extend(report.problems.into_iter().map(finding));
-        for guess in report.guesses.iter().filter(|guess| !guesses.contains(*guess)) {
-            check.warnings.push(finding(format!("the simulator guessed: {guess}")));
+    // The host has kept the times that it measured.
+    let end = SceneAddress { scene: FIRST_OWN_SCENE, step: usize::MAX, stage: usize::MAX };
+    let reports = worker.host.lecture.scene_at(end).map_err(refusal)?.verify_with_places()?;
+
+    let mut review = Review::default();
+    let mut known_guesses = BTreeSet::new();
+    for (index, report) in reports.into_iter().enumerate() {
+        review.mistakes.extend(report.problems);
+        let place = if let Some(undrawn) = undrawn_parts.get_mut(index) {
+            review.mistakes.append(undrawn);
+            ScenePlace::Stage(index, SceneField::Whole)
+        } else {
+            ScenePlace::Task(SceneField::Whole)
+        };
+
+        for guess in report.guesses {
+            let message = format!("the simulator guessed: {guess}");
+            if known_guesses.insert(guess) {
+                review.guesses.push(SceneMistake { place, message });
+            }
         }
     }
+    review.mistakes.extend(subjects.never_drawn());
+    Ok(review)
+}
 
-    for (subject, step) in subjects.absent.iter().filter(|(key, _)| !subjects.drawn.contains(*key))
-    {
-        check.validation.findings.push(Finding {
-            step: scene.outline.steps[*step].name.as_str().into(),
-            what: format!("the diagram is about {subject}, which never exists; correct \"focus\""),
-        });
-    }
-    Ok(check)
+/// Returns the mistake for which the stage with this index can't be played.
+fn stage_refusal(scene: &Scene, index: usize, message: String) -> SceneMistake {
+    let is_setup = index == 0 && scene.verify_setup().is_err();
+    let place =
+        if is_setup { ScenePlace::Setup } else { ScenePlace::Stage(index, SceneField::Whole) };
+    SceneMistake { place, message }
+}
+
+/// Describes a mistake by the name of its step.
+fn finding(scene: &Scene, SceneMistake { place, message }: SceneMistake) -> Finding {
+    let index = match place {
+        ScenePlace::Stage(index, _) => index,
+        ScenePlace::Task(_) => return Finding { step: "task".into(), what: message },
+        ScenePlace::Scene | ScenePlace::Setup => return Finding { step: "".into(), what: message },
+    };
+
+    let (address, _) = scene.stages(0).nth(index).expect("the scene has this stage");
+    let step = &scene.outline.steps[address.step];
+    let what = if step.stages.len() > 1 {
+        format!("stage {}: {message}", address.stage + 1)
+    } else {
+        message
+    };
+    Finding { step: step.name.as_str().into(), what }
 }
 
 fn names_parts(stage: &StageOutline) -> bool {
@@ -95,19 +137,30 @@ fn names_parts(stage: &StageOutline) -> bool {
 /// The objects that the scene's diagrams are about.
 #[derive(Default)]
 struct Subjects {
-    /// Those that were missing at the end of a stage, each with the index of the first such step.
+    /// Those that were missing at the end of a stage, each with the index of the first such stage.
     absent: BTreeMap<Key, usize>,
     /// Those that a diagram has shown.
     drawn: BTreeSet<Key>,
 }
 
-/// Plays a stage, and describes the parts that it names but never draws.
+impl Subjects {
+    fn never_drawn(&self) -> impl Iterator<Item = SceneMistake> {
+        let absent = self.absent.iter().filter(|(key, _)| !self.drawn.contains(*key));
+        absent.map(|(key, index)| SceneMistake {
+            place: ScenePlace::Stage(*index, SceneField::Focus),
+            message: format!("the diagram is about {key}, which never exists; correct \"focus\""),
+        })
+    }
+}
+
+/// Plays the stage with this index. Returns its still, and the parts that it names but never draws.
 fn watch(
     viewer: &mut Viewer<'_>,
     subjects: &mut Subjects,
+    index: usize,
     address: SceneAddress,
     stage: &StageOutline,
-) -> Result<Vec<String>, String> {
+) -> Result<(Still, Vec<SceneMistake>), String> {
     // A sentence may name what its command deletes, so earlier pictures count too.
     let mut samples = Vec::new();
     let mut frame_count = 0_u32;
@@ -123,19 +176,22 @@ fn watch(
 
     match subject(&still.board) {
         Some(item) if item.model == Model::Absent => {
-            subjects.absent.entry(item.key.clone()).or_insert(address.step);
+            subjects.absent.entry(item.key.clone()).or_insert(index);
         }
         _ => subjects.drawn.extend(still.board.focus.clone()),
     }
 
     let mut missing = missing_parts(&still);
     missing.retain(|part| samples.iter().all(|sample| sample.contains(part)));
-    let mut problems: Vec<String> =
-        missing.iter().map(|part| format!("the diagram never draws {part}")).collect();
-    if let Some(last) = problems.last_mut() {
-        last.push_str(&valid_parts(&still));
+    let mistake = |(field, part)| SceneMistake {
+        place: ScenePlace::Stage(index, field),
+        message: format!("the diagram never draws {part}"),
+    };
+    let mut mistakes: Vec<SceneMistake> = missing.into_iter().map(mistake).collect();
+    if let Some(last) = mistakes.last_mut() {
+        last.message.push_str(&valid_parts(&still));
     }
-    Ok(problems)
+    Ok((still, mistakes))
 }
 
 /// Returns the end of a message, which lists the items and fields that a stage can name.
@@ -159,8 +215,8 @@ fn valid_parts(still: &Still) -> String {
     format!("; name a 'text' in it, or one of its parts: {}", parts.join(", "))
 }
 
-/// Returns the named parts that a diagram lacks at every size.
-fn missing_parts(still: &Still) -> Vec<String> {
+/// Describes the parts that a diagram lacks at every size, each with the field that names it.
+fn missing_parts(still: &Still) -> Vec<(SceneField, String)> {
     let Some(emphasis) = still.emphasis.as_ref().filter(|it| names_parts(&it.stage)) else {
         return Vec::new();
     };
@@ -179,18 +235,22 @@ fn subject(board: &Board) -> Option<&Item> {
     board.item(board.focus.as_ref()?).map(AsRef::as_ref)
 }
 
-fn missing_in(picture: &diagram::Scene, emphasis: &Emphasis) -> Vec<String> {
+fn missing_in(picture: &diagram::Scene, emphasis: &Emphasis) -> Vec<(SceneField, String)> {
     let mut parts = Vec::new();
     for missing in picture.emphasize(emphasis, CANVAS.h).missing {
         match missing {
-            Missing::NotDrawn(words) => parts.push(format!("the part that [{words}] names")),
-            Missing::Point => parts.push("the text of \"point\"".into()),
+            Missing::NotDrawn(words) => {
+                parts.push((SceneField::Text, format!("the part that [{words}] names")))
+            }
+            Missing::Point => parts.push((SceneField::Point, "the text of \"point\"".into())),
             Missing::Covered(_) | Missing::CardLines => {}
         }
     }
 
     let absent = emphasis.stage.show.iter().filter(|part| !picture.has_part(part));
-    parts.extend(absent.map(|part| format!("{}, which \"show\" names", spelling(part))));
+    parts.extend(
+        absent.map(|part| (SceneField::Show, format!("{}, which \"show\" names", spelling(part)))),
+    );
     parts
 }
 

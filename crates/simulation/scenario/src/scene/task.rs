@@ -73,9 +73,10 @@ impl TaskAttempt {
         passes
     }
 
-    /// Describes the first check that failed in the latest evaluation.
-    pub(super) fn failure(&self) -> Option<String> {
-        let (check, progress) = self.checks.iter().find(|(_, progress)| !progress.done)?;
-        Some(format!("{}: {}", check.describe(), progress.why))
+    /// Returns the index and a description of the first check that failed in the latest evaluation.
+    pub(super) fn failure(&self) -> Option<(usize, String)> {
+        let index = self.checks.iter().position(|(_, progress)| !progress.done)?;
+        let (check, progress) = &self.checks[index];
+        Some((index, format!("{}: {}", check.describe(), progress.why)))
     }
 }

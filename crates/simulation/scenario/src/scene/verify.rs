@@ -1,10 +1,13 @@
 //! Plays a scene without a page, and evaluates what each step claims.
 
-use base::{Duration, Instant};
+use base::{BTreeMap, Duration, Instant};
 use cluster::{Cluster, Command, Entry};
 
 use super::limits::{Budget, Part};
-use super::{Scene, SceneStep, SceneTask, StepFuture, TaskAttempt, Timing, without_change};
+use super::{
+    Scene, SceneField, SceneMistake, ScenePlace, SceneTask, StepFutures, TaskAttempt, Timing,
+    without_change,
+};
 use crate::check::Check;
 use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, format_span};
 
@@ -19,11 +22,11 @@ const FAILS_ADVICE: &str = "set \"fails: true\" if that is intended";
 
 /// The result of playing one step, or the task.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StepReport {
+pub struct StepReport<Problem = String> {
     /// The commands with their output.
     pub transcript: String,
     /// The false claims and unexpected results. Empty if the step is right.
-    pub problems: Vec<String>,
+    pub problems: Vec<Problem>,
     /// What the simulator has had to guess so far.
     pub guesses: Vec<String>,
     /// The trace hash at the step's end.
@@ -32,55 +35,89 @@ pub struct StepReport {
     pub unchanged_trace: Option<u64>,
 }
 
+/// A report whose problems have their places in the file.
+type Report = StepReport<SceneMistake>;
+
+impl Report {
+    fn add(&mut self, place: ScenePlace, message: impl Into<String>) {
+        self.problems.push(SceneMistake { place, message: message.into() });
+    }
+
+    fn without_places(self) -> StepReport {
+        let StepReport { transcript, problems, guesses, trace, unchanged_trace } = self;
+        let problems = problems.into_iter().map(|mistake| mistake.message).collect();
+        StepReport { transcript, problems, guesses, trace, unchanged_trace }
+    }
+}
+
 /// A cluster that plays a scene.
 #[derive(Clone)]
 struct Player {
     cluster: Cluster,
     recorder: HistoryRecorder,
+    /// The action that has opened each shell session.
+    actions: BTreeMap<usize, ScenePlace>,
 }
 
 impl Scene {
     /// Plays all steps, and returns a report for each, followed by one for the task if there is one.
     /// Fails if the manifests are rejected, or the scene or its checks exceed a limit.
     pub fn verify(&self) -> Result<Vec<StepReport>, String> {
+        let reports = self.verify_with_places().map_err(|mistake| mistake.message)?;
+        Ok(reports.into_iter().map(Report::without_places).collect())
+    }
+
+    /// Like [`Scene::verify`], and says which part of the file each problem is about.
+    pub fn verify_with_places(&self) -> Result<Vec<StepReport<SceneMistake>>, SceneMistake> {
         if self.steps.iter().any(|step| step.timing != Timing::Fixed) {
-            return self.timed()?.verify();
+            return self.timed().map_err(mistake_at(ScenePlace::Scene))?.verify_with_places();
         }
 
         let mut budget = Budget::default();
-        let mut player = budget.spend(self, Part::Setup, || {
-            let (cluster, recorder) = HistoryRecorder::start(&self.scenario)?;
-            let mut player = Player { cluster, recorder };
-            player.run_until(self.start_of(0));
-            Ok(player)
-        })?;
+        let mut player = self.start_player(&mut budget)?;
 
         let mut reports = Vec::new();
         let mut task_report = None;
         for step in 0..self.steps.len() {
             let verify = || Ok(self.verify_step(step, &mut player));
-            reports.push(budget.spend(self, Part::Stage(step), verify)?);
+            let report = budget.spend(self, Part::Stage(step), verify);
+            reports.push(report.map_err(mistake_at(ScenePlace::Stage(step, SceneField::Whole)))?);
+
             if let Some(task) = self.chapter.task.as_ref().filter(|task| task.stage == step) {
                 let verify = || Ok(verify_task(task, player.clone()));
-                task_report = Some(budget.spend(self, Part::Task, verify)?);
+                let report = budget.spend(self, Part::Task, verify);
+                task_report =
+                    Some(report.map_err(mistake_at(ScenePlace::Task(SceneField::Whole)))?);
             }
         }
         reports.extend(task_report);
         Ok(reports)
     }
 
-    fn verify_step(&self, index: usize, player: &mut Player) -> StepReport {
-        let mut log = self.log_of(index);
+    /// Plays only what comes before the first step. Fails if the manifests are rejected, or that
+    /// exceeds a limit.
+    pub fn verify_setup(&self) -> Result<(), SceneMistake> {
+        self.start_player(&mut Budget::default()).map(drop)
+    }
+
+    fn start_player(&self, budget: &mut Budget) -> Result<Player, SceneMistake> {
+        let start = || {
+            let (cluster, recorder) = HistoryRecorder::start(&self.scenario)?;
+            let mut player = Player { cluster, recorder, actions: BTreeMap::new() };
+            player.run_until(self.start_of(0));
+            Ok(player)
+        };
+        budget.spend(self, Part::Setup, start).map_err(mistake_at(ScenePlace::Setup))
+    }
+
+    fn verify_step(&self, index: usize, player: &mut Player) -> Report {
         let Some(futures) = &self.steps[index].futures else {
-            return self.play(index, &log, &[], player);
+            return self.play(index, &self.log_of(index), Vec::new(), player);
         };
 
         let mut other = player.clone();
-        let mut report = self.verify_side(index, &log, &futures.changed, player);
-
-        let replacement = without_change(&log[0]);
-        log.splice(..1, replacement);
-        let unchanged = self.verify_side(index, &log, &futures.unchanged, &mut other);
+        let mut report = self.verify_side(index, futures, true, player);
+        let unchanged = self.verify_side(index, futures, false, &mut other);
 
         report.transcript.push_str(&unchanged.transcript);
         report.problems.extend(unchanged.problems);
@@ -92,24 +129,34 @@ impl Scene {
     fn verify_side(
         &self,
         index: usize,
-        log: &[Entry],
-        side: &StepFuture,
+        futures: &StepFutures,
+        is_changed: bool,
         player: &mut Player,
-    ) -> StepReport {
+    ) -> Report {
+        let side = if is_changed { &futures.changed } else { &futures.unchanged };
+        let field = |check| SceneField::Future { is_changed, check };
+        let checks = side.checks.iter().enumerate();
+        let checks = checks.map(|(number, check)| (field(Some(number)), check)).collect();
+
+        let mut log = self.log_of(index);
+        if !is_changed {
+            let replacement = without_change(&log[0]);
+            log.splice(..1, replacement);
+        }
+
         let (sent_before, failed_before) = player.cluster.asked();
-        let mut report = self.play(index, log, &side.checks, player);
+        let mut report = self.play(index, &log, checks, player);
         let (sent, failed) = player.cluster.asked();
         let (sent, failed) = (sent - sent_before, failed - failed_before);
 
         let counts = format!("{failed} of {sent} requests failed");
         report.transcript.push_str(&format!("# {}: {counts}\n", side.title));
 
-        let expected = self.steps[index].futures.as_ref().and_then(|futures| futures.requests);
-        if expected.is_some_and(|expected| expected != sent) || side.fails != (failed > 0) {
-            report.problems.push(counts);
+        if futures.requests.is_some_and(|expected| expected != sent) || side.fails != (failed > 0) {
+            report.add(ScenePlace::Stage(index, field(None)), counts);
         }
         for problem in &mut report.problems {
-            *problem = format!("{}: {problem}", side.title);
+            problem.message = format!("{}: {}", side.title, problem.message);
         }
         report
     }
@@ -119,67 +166,126 @@ impl Scene {
         &self,
         index: usize,
         log: &[Entry],
-        more_checks: &[Check],
+        more_checks: Vec<(SceneField, &Check)>,
         player: &mut Player,
-    ) -> StepReport {
+    ) -> Report {
         let step = &self.steps[index];
-        let end = self.start_of(index + 1);
-        let mut report = StepReport::default();
+        let mut report = Report::default();
 
+        // The log of a future without the change may lack the step's first action.
+        let is_action = |entry: &Entry| !matches!(entry.command, Command::Interrupt(_));
+        let mut action = step.timeline.len() - log.iter().filter(|entry| is_action(entry)).count();
         for entry in log {
             player.run_until(entry.at);
-            player.collect_output(step, &mut report);
-            if !matches!(entry.command, Command::Interrupt(_)) {
+            self.collect_output(index, player, &mut report);
+            if is_action(entry) {
                 report.transcript.push_str(&format!("$ {}\n", words(&entry.command)));
+                let place = ScenePlace::Stage(index, SceneField::Action(action));
+                player.actions.insert(player.cluster.sessions(), place);
+                action += 1;
             }
             player.cluster.command(entry.command.clone());
         }
-        player.run_until(end);
-        player.collect_output(step, &mut report);
+        player.run_until(self.start_of(index + 1));
+        self.collect_output(index, player, &mut report);
         report.trace = player.cluster.trace_hash();
         report.guesses = assumptions(&player.cluster);
-        if !step.may_fail && step.interrupts.iter().any(|interrupt| !interrupt.is_expected) {
-            report
-                .problems
-                .push(format!("a command didn't end and was interrupted; {FAILS_ADVICE}"));
+
+        if !step.may_fail
+            && let Some(interrupt) = step.interrupts.iter().find(|interrupt| !interrupt.is_expected)
+        {
+            let message = format!("a command didn't end and was interrupted; {FAILS_ADVICE}");
+            report.add(player.action_of(interrupt.session, index), message);
         }
 
-        let mut later = player.clone();
-        let mut checks: Vec<&Check> = step.checks.iter().chain(more_checks).collect();
-        let talking_times =
-            TALKING_TIMES.into_iter().filter(|_| !step.pauses && !step.checks.is_empty());
-        for age in [Duration::ZERO].into_iter().chain(talking_times) {
-            later.run_until(end + age);
-            let world = CheckContext { cluster: &later.cluster, history: &later.recorder.history };
-            checks.retain(|check| {
+        let checks = step.checks.iter().enumerate();
+        let checks = checks.map(|(number, check)| (SceneField::Check(number), check));
+        self.evaluate(index, checks.chain(more_checks).collect(), player.clone(), &mut report);
+        report
+    }
+
+    /// Evaluates checks at the end of a step, which `player` has reached, and while the lecturer talks.
+    fn evaluate(
+        &self,
+        index: usize,
+        mut checks: Vec<(SceneField, &Check)>,
+        mut player: Player,
+        report: &mut Report,
+    ) {
+        let step = &self.steps[index];
+        let mut ages = vec![Duration::ZERO];
+        if !step.pauses && !step.checks.is_empty() {
+            ages.extend(TALKING_TIMES);
+        }
+
+        for age in ages {
+            player.run_until(self.start_of(index + 1) + age);
+            let world =
+                CheckContext { cluster: &player.cluster, history: &player.recorder.history };
+            checks.retain(|(field, check)| {
                 let Verdict::False(why) = check.verdict(&world, self.start_of(index)) else {
                     return true;
                 };
-                report.problems.push(false_claim(&format!("{}: {why}", check.describe()), age));
+                let message = false_claim(&format!("{}: {why}", check.describe()), age);
+                report.add(ScenePlace::Stage(index, *field), message);
                 false
             });
         }
-        report
+    }
+
+    /// Adds what has been printed to a step's report, and the commands that have failed.
+    fn collect_output(&self, index: usize, player: &mut Player, report: &mut Report) {
+        let step = &self.steps[index];
+        for output in player.cluster.take_printed() {
+            report.transcript.push_str(&output.text);
+
+            let is_interrupted = step.interrupts.iter().any(|it| it.session == output.session);
+            if let Some(code) = output.done
+                && code != 0
+                && !step.may_fail
+                && !is_interrupted
+            {
+                let line = report.transcript.trim_end().lines().next_back().unwrap_or_default();
+                let line = protocol::output::plain_text(line);
+                let message = format!("a command exited with code {code} ({line}); {FAILS_ADVICE}");
+                report.add(player.action_of(output.session, index), message);
+            }
+        }
     }
 }
 
+/// Returns a function that turns an error into a mistake at `place`.
+fn mistake_at(place: ScenePlace) -> impl Fn(String) -> SceneMistake {
+    move |message| SceneMistake { place, message }
+}
+
 /// Checks that a task passes with its solution, and not without it.
-fn verify_task(task: &SceneTask, mut start: Player) -> StepReport {
+fn verify_task(task: &SceneTask, mut start: Player) -> Report {
     start.run_until(SceneTask::start_after(start.cluster.now()));
 
     let mut report = start.clone().solve(task);
     if let Some(age) = start.time_to_pass_unaided(task) {
-        let age = format_span(age);
-        report.problems.push(format!("the checks pass after {age} without any action"));
+        let message = format!("the checks pass after {} without any action", format_span(age));
+        report.add(ScenePlace::Task(SceneField::Check(0)), message);
     }
     report
 }
 
 impl Player {
-    fn solve(mut self, task: &SceneTask) -> StepReport {
-        let mut report = StepReport::default();
+    /// Returns the action that has opened a shell session, if it's one of the step with this index.
+    /// Otherwise, returns that step, because its `fails` decides whether the command may fail.
+    fn action_of(&self, session: usize, index: usize) -> ScenePlace {
+        match self.actions.get(&session) {
+            Some(place @ ScenePlace::Stage(stage, _)) if *stage == index => *place,
+            _ => ScenePlace::Stage(index, SceneField::Whole),
+        }
+    }
+
+    fn solve(mut self, task: &SceneTask) -> Report {
+        let mut report = Report::default();
         if task.solution.is_empty() {
-            report.problems.push("add a \"solution\", to show that the task can be solved".into());
+            let message = "add a \"solution\", to show that the task can be solved";
+            report.add(ScenePlace::Task(SceneField::Whole), message);
             return report;
         }
 
@@ -205,18 +311,17 @@ impl Player {
                 let age = format_span(self.cluster.now().since(start));
                 report.transcript.push_str(&format!("# The checks pass {age} later.\n"));
                 if !is_last {
-                    report
-                        .problems
-                        .push("the checks pass before the solution's last action".into());
+                    let message = "the checks pass before the solution's last action";
+                    report.add(ScenePlace::Task(SceneField::Action(index + 1)), message);
                 }
                 break;
             }
         }
 
-        let failure = attempt.failure();
-        report
-            .problems
-            .extend(failure.map(|why| format!("a check fails after the solution: {why}")));
+        if let Some((index, why)) = attempt.failure() {
+            let message = format!("a check fails after the solution: {why}");
+            report.add(ScenePlace::Task(SceneField::Check(index)), message);
+        }
         StepReport {
             guesses: assumptions(&self.cluster),
             trace: self.cluster.trace_hash(),
@@ -248,25 +353,6 @@ impl Player {
     fn run_until(&mut self, time: Instant) {
         self.cluster.run_until(time);
         self.recorder.follow(&mut self.cluster);
-    }
-
-    fn collect_output(&mut self, step: &SceneStep, report: &mut StepReport) {
-        for output in self.cluster.take_printed() {
-            report.transcript.push_str(&output.text);
-
-            let is_interrupted = step.interrupts.iter().any(|it| it.session == output.session);
-            if let Some(code) = output.done
-                && code != 0
-                && !step.may_fail
-                && !is_interrupted
-            {
-                let line = report.transcript.trim_end().lines().next_back().unwrap_or_default();
-                let line = protocol::output::plain_text(line);
-                report
-                    .problems
-                    .push(format!("a command exited with code {code} ({line}); {FAILS_ADVICE}"));
-            }
-        }
     }
 }
 

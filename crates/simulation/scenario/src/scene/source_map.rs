@@ -1,0 +1,168 @@
+//! Finds the lines of a scene file that a mistake or a stage belongs to.
+
+use std::ops::Range;
+
+use manifest::{Document, Position};
+
+use super::{SECTION, Scene};
+
+/// Something that is wrong with a scene, and that only playing it reveals.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SceneMistake {
+    /// What the author has to look at.
+    pub place: ScenePlace,
+    /// The problem and its fix, without the name of the step.
+    pub message: String,
+}
+
+/// A part of a scene file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ScenePlace {
+    /// The `scene` section as a whole.
+    #[default]
+    Scene,
+    /// The cluster that the scene starts with.
+    Setup,
+    /// A field of the stage with this index in [`Scene::steps`].
+    Stage(usize, SceneField),
+    /// A field of the chapter's task.
+    Task(SceneField),
+}
+
+/// A field of a stage or a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SceneField {
+    /// The stage or the task itself.
+    Whole,
+    /// The action with this index in `run`, `timeline` or `solution`.
+    Action(usize),
+    /// The check with this index.
+    Check(usize),
+    /// One of two futures, or its own check with this index.
+    Future {
+        /// Whether it's the side with the change.
+        is_changed: bool,
+        /// The index in the side's `checks`.
+        check: Option<usize>,
+    },
+    /// The sentence.
+    Text,
+    /// The list `show`.
+    Show,
+    /// The text `point`.
+    Point,
+    /// The diagram's subject.
+    Focus,
+}
+
+/// The positions of a scene's parts in its file. Each lookup parses the file again.
+pub struct SceneSourceMap<'a> {
+    scene: &'a Scene,
+    document: Document,
+}
+
+impl Scene {
+    /// Returns the positions of the scene's parts.
+    pub fn source_map(&self) -> SceneSourceMap<'_> {
+        let document = crate::file::single(&self.text, "a scene file");
+        SceneSourceMap { scene: self, document: document.expect("the scene was read from it") }
+    }
+}
+
+impl SceneSourceMap<'_> {
+    /// Returns where a place is written. For a field that a stage inherits, that is in its step or
+    /// in the scenario.
+    pub fn position(&self, place: ScenePlace) -> Position {
+        let candidates = match place {
+            ScenePlace::Scene => vec![SECTION.to_owned()],
+            ScenePlace::Setup => ["manifests", "cluster", SECTION].map(String::from).into(),
+            ScenePlace::Stage(index, field) => {
+                let (step, stage) = self.paths_of(index);
+                let mut paths = field.paths_in(&stage);
+                match field {
+                    SceneField::Text => paths.extend(field.paths_in(&step)),
+                    SceneField::Focus => {
+                        paths.extend(field.paths_in(&step));
+                        paths.push("view.focus".into());
+                    }
+                    _ => {}
+                }
+                paths.extend([stage, step]);
+                paths
+            }
+            ScenePlace::Task(field) => {
+                let task = format!("{SECTION}.chapter.task");
+                let mut paths = field.paths_in(&task);
+                paths.push(task);
+                paths
+            }
+        };
+        self.first_of(&candidates)
+    }
+
+    /// Returns the 1-based lines that belong to the stage with this index in [`Scene::steps`].
+    ///
+    /// Every line belongs to one stage. A step's own fields belong to its first stage, and the lines
+    /// before and after the steps to the scene's first and last stage.
+    pub fn lines_of(&self, index: usize) -> Range<usize> {
+        let is_last = index + 1 == self.scene.steps.len();
+        let start = if index == 0 { 1 } else { self.first_line_of(index) };
+        let end = if is_last {
+            self.scene.text.lines().count() + 2
+        } else {
+            self.first_line_of(index + 1)
+        };
+        start..end
+    }
+
+    fn first_line_of(&self, index: usize) -> usize {
+        let (step, stage) = self.paths_of(index);
+        let starts_step = self.paths_of(index - 1).0 != step;
+        self.first_of(&[if starts_step { step } else { stage }]).line
+    }
+
+    /// Returns the paths of a stage's step and of the stage. A step without `stages` is its own stage.
+    fn paths_of(&self, index: usize) -> (String, String) {
+        let (address, _) = self.scene.stages(0).nth(index).expect("the scene has this stage");
+        let step = format!("{SECTION}.steps[{}]", address.step);
+
+        let steps = self.document.value.at(&[SECTION, "steps"]).map(api::Json::items);
+        let stages = steps.unwrap_or_default()[address.step].get("stages");
+        if stages.is_none_or(|stages| stages.items().is_empty()) {
+            return (step.clone(), step);
+        }
+        let stage = format!("{step}.stages[{}]", address.stage);
+        (step, stage)
+    }
+
+    /// Returns the position of the first of these paths that the file has, or else the file's start.
+    fn first_of(&self, paths: &[String]) -> Position {
+        let mut found = paths.iter().filter_map(|path| self.document.locate(path));
+        let exact = found.find(|located| located.exact);
+        exact.map_or(Position { line: 1, column: 1 }, |located| located.mark())
+    }
+}
+
+impl SceneField {
+    /// Returns the paths that the field can have in the stage or task at the path `owner`.
+    fn paths_in(self, owner: &str) -> Vec<String> {
+        let paths = match self {
+            SceneField::Whole => Vec::new(),
+            SceneField::Action(index) => {
+                // A single command needn't be in a list.
+                let spellings = |key: &str| [format!("{key}[{index}]"), key.to_owned()];
+                ["run", "timeline", "solution"].into_iter().flat_map(spellings).collect()
+            }
+            SceneField::Check(index) => vec![format!("checks[{index}]")],
+            SceneField::Future { is_changed, check } => {
+                let side = if is_changed { "futures.changed" } else { "futures.unchanged" };
+                vec![check.map_or(side.into(), |index| format!("{side}.checks[{index}]"))]
+            }
+            SceneField::Text => vec!["text".into()],
+            SceneField::Show => vec!["show".into()],
+            SceneField::Point => vec!["point".into()],
+            SceneField::Focus => vec!["view.focus".into()],
+        };
+        paths.iter().map(|path| format!("{owner}.{path}")).collect()
+    }
+}
