@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: cluster, title: The whole cluster, minutes: 4}
+metadata: {name: cluster, title: The whole cluster}
 cluster: {nodes: 2, provider: none, addons: []}
 view: {diagram: cluster}
 manifests: |

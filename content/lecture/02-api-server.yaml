@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: api-server, title: API server, minutes: 3}
+metadata: {name: api-server, title: API server}
 cluster: {nodes: 2, provider: none, addons: []}
 view: {diagram: inside-apiserver}
 timeline:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: controller-manager, title: Controller manager, minutes: 3}
+metadata: {name: controller-manager, title: Controller manager}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: inside-controllers}
 # The ReplicaSet adopts these Pods, so that the commands can name them.

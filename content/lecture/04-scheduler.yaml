@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: scheduler, title: Scheduler, minutes: 3}
+metadata: {name: scheduler, title: Scheduler}
 cluster: {nodes: 3, provider: none, addons: []}
 view: {diagram: inside-scheduler}
 manifests: |

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: cloud-controller-manager, title: Cloud controller manager, minutes: 3}
+metadata: {name: cloud-controller-manager, title: Cloud controller manager}
 cluster: {nodes: 2, provider: aws, addons: []}
 view: {diagram: inside-cloud}
 manifests: |

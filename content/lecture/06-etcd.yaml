@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: etcd, title: etcd, minutes: 3}
+metadata: {name: etcd, title: etcd}
 cluster: {nodes: 1, provider: none, addons: [], etcd: 3}
 view: {diagram: inside-etcd}
 # By then, the writes that set up the cluster have left the diagram.

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: kubelet, title: kubelet, minutes: 3}
+metadata: {name: kubelet, title: kubelet}
 cluster: {nodes: 2, provider: none, addons: []}
 view: {diagram: inside-kubelet, focus: node/node-1}
 files:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: kube-proxy, title: kube-proxy, minutes: 3}
+metadata: {name: kube-proxy, title: kube-proxy}
 cluster: {nodes: 2, provider: none, addons: [dns]}
 view: {diagram: inside-kube-proxy, focus: node/node-1}
 manifests: |

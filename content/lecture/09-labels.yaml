@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: labels, title: Labels and selectors, minutes: 3}
+metadata: {name: labels, title: Labels and selectors}
 cluster: {nodes: 2, provider: none, addons: [dns]}
 view: {diagram: labels, focus: service/web}
 manifests: |

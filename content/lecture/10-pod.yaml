@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: pod, title: Pod, minutes: 3}
+metadata: {name: pod, title: Pod}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: pod, focus: pod/web}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: deployment, title: Deployment, minutes: 4}
+metadata: {name: deployment, title: Deployment}
 cluster: {nodes: 2, provider: none, addons: [dns]}
 view: {diagram: deployment, focus: deployment/web}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: daemonset, title: DaemonSet, minutes: 3}
+metadata: {name: daemonset, title: DaemonSet}
 cluster: {nodes: 4, provider: none, addons: []}
 view: {diagram: daemonset, focus: daemonset/agent}
 images:

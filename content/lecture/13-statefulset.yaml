@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: statefulset, title: StatefulSet, minutes: 3}
+metadata: {name: statefulset, title: StatefulSet}
 cluster: {nodes: 1, provider: none, addons: [storage]}
 view: {diagram: statefulset, focus: statefulset/db}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: job, title: Job and CronJob, minutes: 3}
+metadata: {name: job, title: Job and CronJob}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: job, focus: job/import}
 opens: 20s

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: service, title: Service, minutes: 3}
+metadata: {name: service, title: Service}
 cluster: {nodes: 2, provider: none, addons: [dns]}
 view: {diagram: service, focus: service/web}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: ingress, title: Ingress, minutes: 3}
+metadata: {name: ingress, title: Ingress}
 cluster: {nodes: 2, provider: none, addons: [ingress]}
 view: {diagram: ingress, focus: ingress/shop}
 opens: 30s

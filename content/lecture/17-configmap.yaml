@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: configmap, title: ConfigMap, minutes: 3}
+metadata: {name: configmap, title: ConfigMap}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: configmap, focus: configmap/settings}
 images:

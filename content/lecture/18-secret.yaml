@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: secret, title: Secret, minutes: 3}
+metadata: {name: secret, title: Secret}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: secret, focus: secret/db}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: storage, title: Volumes and claims, minutes: 3}
+metadata: {name: storage, title: Volumes and claims}
 cluster: {nodes: 1, provider: none, addons: [storage]}
 view: {diagram: storage, focus: persistentvolumeclaim/data}
 opens: 12s

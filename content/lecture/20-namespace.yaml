@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: namespace, title: Namespace, minutes: 3}
+metadata: {name: namespace, title: Namespace}
 cluster: {nodes: 1, provider: none, addons: [dns, storage]}
 view: {diagram: namespace, focus: namespace/dev}
 images:

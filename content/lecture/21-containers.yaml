@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: containers, title: Containers and images, minutes: 4}
+metadata: {name: containers, title: Containers and images}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: pod, focus: pod/web-a}
 images:

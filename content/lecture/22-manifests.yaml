@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: manifests, title: Manifests, minutes: 4}
+metadata: {name: manifests, title: Manifests}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: deployment, focus: deployment/web}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: probes, title: Probes, minutes: 4}
+metadata: {name: probes, title: Probes}
 cluster: {nodes: 1, provider: none, addons: [dns]}
 view: {diagram: service, focus: service/web}
 images:

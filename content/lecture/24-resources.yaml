@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: resources, title: Requests and limits, minutes: 4}
+metadata: {name: resources, title: Requests and limits}
 cluster: {nodes: 1, provider: none, addons: [metrics], cpu: "2", memory: 2Gi}
 view: {diagram: shelf, focus: node/node-1}
 images:

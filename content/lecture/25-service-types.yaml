@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: service-types, title: Service types and DNS, minutes: 4}
+metadata: {name: service-types, title: Service types and DNS}
 cluster: {nodes: 2, provider: digitalocean, addons: [dns]}
 view: {diagram: request-path}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: autoscaling, title: Autoscaling, minutes: 4}
+metadata: {name: autoscaling, title: Autoscaling}
 cluster: {nodes: 1, provider: none, addons: [dns, metrics]}
 opens: 60s
 view: {diagram: autoscaler, focus: horizontalpodautoscaler/web}

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: network-policy, title: NetworkPolicy, minutes: 4}
+metadata: {name: network-policy, title: NetworkPolicy}
 cluster: {nodes: 1, provider: none, addons: [dns]}
 view: {diagram: reach, focus: namespace/default}
 images:

@@ -1,6 +1,6 @@
 apiVersion: orrery.dev/v1
 kind: Scenario
-metadata: {name: rbac, title: RBAC, minutes: 4}
+metadata: {name: rbac, title: RBAC}
 cluster: {nodes: 1, provider: none, addons: []}
 view: {diagram: rights}
 images:

@@ -46,7 +46,8 @@ test("on loopback, Share and Present say why they have no QR code", async () => 
   const { page } = await play();
   for (const name of ["Share", "Present"]) {
     await find(page, name);
-    await page.getByText(name === "Share" ? "QR code" : "Why no QR code?", { exact: true }).click();
+    if (name === "Present") await page.locator("#present-more > summary").click();
+    await page.getByText(name === "Share" ? "QR code" : "Show a QR code for this state", { exact: true }).click();
     await page.getByText("cargo xtask play --release --host").waitFor();
     assert.equal(await page.getByRole("img", { name: "QR code" }).count(), 0);
     assert.deepEqual(await violations(page), []);

@@ -59,7 +59,7 @@ pub use dialog::{Dialog, DialogAction, DialogState, ShareState};
 pub use files::{Applied, Draft, EditorState};
 pub use layout::{Arrangement, Column, LayoutAction, LayoutState, Tab};
 pub use learn::LearnState;
-pub use lecture::{Deck, LectureState, Move, Position, SceneRun, Slide};
+pub use lecture::{Deck, LectureState, Move, Position, Route, SceneRun, Slide};
 pub use manifest::{ManifestPlace, ShownManifest};
 pub use navigation::{NavigationAction, NavigationState, Request, Screen};
 pub use notice::{Notice, ToastAction, ToastState};

@@ -7,16 +7,20 @@ mod controls;
 pub mod copy_lecture;
 mod heading;
 mod keys;
+mod lecturer;
 mod notes;
 mod notes_window;
+mod notices;
 mod overview;
 mod projector;
 mod qr;
+mod route;
 mod scene_file;
 pub mod scene_stage;
 mod skip_wait;
 mod slide_text;
 mod steps;
+mod timer;
 
 use std::rc::Rc;
 
@@ -45,7 +49,7 @@ pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             { controls::controls(page, faults, bus) }
             <keys::Keys presented={Presented::of(page)} has_notes={page.present.has_notes_window}>
                 if page.present.has_notes_window && deferred::has(deferred::REST) {
-                    { deferred::html(|| notes::for_window(page)) }
+                    { deferred::html(|| lecturer::notes_window_content(page, bus)) }
                 }
             </keys::Keys>
             if let Some(text) = page.present.copied_scene.clone() {
@@ -74,6 +78,8 @@ pub fn on_move(bus: &Bus, movement: Move) -> Callback<MouseEvent> {
 /// On entering Present mode, focuses the diagram and returns to the current bookmark.
 #[hook]
 pub fn use_present_mode(page: &Page, bus: &Bus) {
+    route::use_remembered_route(bus);
+
     let bus = bus.clone();
     let presentation = page.present.presentation.clone();
     if let (Some(scene), None) = (page.activity.scene(), &page.visit)

@@ -1,5 +1,7 @@
 //! The state of a lecture: its slides, and the position in them.
 
+mod route;
+
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -12,6 +14,7 @@ use protocol::{
 
 use super::terminal::screen::TerminalAction;
 use super::{Activity, Page};
+pub use route::Route;
 
 /// A sequence of slides: the built-in lecture, or one made from a tutorial's notes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -108,6 +111,8 @@ pub struct LectureState {
     pub picks: BTreeMap<usize, usize>,
     /// The stage at which a deck continues, once the worker has said which steps its slide has.
     pub resumes_at: Option<Position>,
+    /// The scenes of the first lecture that Next and Back lead through.
+    pub route: Route,
 }
 
 /// The stage that the current run plays.
@@ -210,11 +215,13 @@ impl LectureState {
             Move::Next if step + 1 < self.step_count(slide) => {
                 Position { slide, step: step + 1, stage: 0 }
             }
-            Move::Next | Move::NextSlide => Position::start_of(slide + 1),
+            Move::Next | Move::NextSlide => Position::start_of(self.slide_after(slide)?),
             Move::Previous if stage > 0 => Position { slide, step, stage: stage - 1 },
             Move::Previous if step > 0 => Position { slide, step: step - 1, stage: LAST },
-            Move::Previous => Position { slide: slide.checked_sub(1)?, step: LAST, stage: LAST },
-            Move::PreviousSlide => Position::start_of(slide.checked_sub(1)?),
+            Move::Previous => {
+                Position { slide: self.slide_before(slide)?, step: LAST, stage: LAST }
+            }
+            Move::PreviousSlide => Position::start_of(self.slide_before(slide)?),
             Move::Reset => self.position,
             Move::To(position) => position,
         };

@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::Micros;
 
 use super::track::Track;
-use super::{Deck, LectureState, Move, Notice, Page, Position, Still};
+use super::{Deck, LectureState, Move, Notice, Page, Position, Route, Still};
 use crate::kit::display::{self, minutes};
 use crate::runs::presentation::{Bookmark, Presentation};
 
@@ -73,6 +73,8 @@ pub enum PresentAction {
     Arrange(String),
     /// Presents these slides, from this position.
     Deck(Rc<Deck>, Position),
+    /// Chooses the scenes of the first lecture that Next leads through.
+    Route(Route),
     /// Notes whether the window of the speaker notes is open.
     NotesWindow(bool),
     /// Opens an overlay, or closes it.
@@ -118,6 +120,7 @@ impl Page {
                 self.record_slide();
             }
             PresentAction::Move(_) => {}
+            PresentAction::Route(route) => self.present.lecture.route = route,
             PresentAction::NotesWindow(is_open) => self.present.has_notes_window = is_open,
             PresentAction::ShowCluster => {
                 if self.present.lecture.text_slide().is_some_and(|slide| slide.scene.is_some()) {

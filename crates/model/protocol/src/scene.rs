@@ -55,6 +55,18 @@ pub const FIRST_OWN_SCENE: usize = SCENES.len();
 /// The indexes of the scenes of each lecture: "How Kubernetes works" and "Running an application".
 pub const LECTURES: [Range<usize>; 2] = [0..20, 20..SCENES.len()];
 
+/// The indexes of the first lecture's scenes that fit in an hour: the cluster, the API server, the
+/// controller manager, the scheduler, labels, Pods, Deployments, Services and ConfigMaps.
+pub const ONE_HOUR_SCENES: [usize; 9] = [0, 1, 2, 3, 8, 9, 10, 14, 16];
+
+/// How long a lecturer is assumed to talk about one stage.
+pub const SECONDS_PER_PRESS: usize = 30;
+
+/// Estimates how many minutes a lecturer needs for this many stages.
+pub fn minutes_to_present(presses: usize) -> usize {
+    (presses * SECONDS_PER_PRESS).div_ceil(60)
+}
+
 /// The indexes of the scenes that each show one component of the cluster.
 pub const COMPONENT_SCENES: Range<usize> = 1..8;
 
@@ -203,8 +215,6 @@ pub struct SceneOutline {
     pub title: String,
     /// The title of the part of the lecture that it belongs to.
     pub group: String,
-    /// The estimated time to present it.
-    pub minutes: u32,
     /// The speaker notes: paragraphs, with code in backticks.
     pub notes: String,
     /// A question to ask the audience.
@@ -228,6 +238,11 @@ impl SceneOutline {
     /// Returns whether the steps and stages have no text yet.
     pub fn is_blank(&self) -> bool {
         self.error.is_empty() && self.steps.iter().all(|step| step.name.is_empty())
+    }
+
+    /// Returns the number of stages in all steps, each of which takes one press.
+    pub fn stage_count(&self) -> usize {
+        self.steps.iter().map(|step| step.stages.len()).sum()
     }
 }
 

@@ -157,7 +157,6 @@ impl Scene {
         let outlines = cards.map(|card| SceneOutline {
             title: card.title.into(),
             group: card.group.into(),
-            minutes: card.minutes,
             steps: card.stage_counts.into_iter().map(step).collect(),
             ..SceneOutline::default()
         });
@@ -184,7 +183,7 @@ impl Scene {
         if chapter.title.is_empty() {
             chapter.title.clone_from(&title);
         }
-        let outline = SceneOutline { title, minutes: scenario.minutes, ..outline };
+        let outline = SceneOutline { title, ..outline };
         let mut scene =
             Scene { scenario, text: text.into(), scenario_text, outline, steps, chapter };
         scene.update_outline_times();

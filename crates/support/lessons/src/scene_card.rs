@@ -7,8 +7,6 @@ pub struct SceneCard<'a> {
     pub title: &'a str,
     /// The title of its part of the lecture.
     pub group: &'a str,
-    /// The estimated time to present it.
-    pub minutes: u32,
     /// The number of stages of each step.
     pub stage_counts: Vec<usize>,
 }
@@ -18,7 +16,7 @@ impl<'a> SceneCard<'a> {
     /// on the indentation of those files. A test of `session` compares it with the parsed scenes.
     pub fn of_file(text: &'a str) -> Option<SceneCard<'a>> {
         let metadata = text.lines().find(|line| line.starts_with("metadata:"))?;
-        let (title, minutes) = metadata.split_once("title: ")?.1.split_once(", minutes: ")?;
+        let title = metadata.split_once("title: ")?.1.strip_suffix('}')?;
         let (_, section) = text.split_once("\nscene:\n")?;
         let group = section.lines().find_map(|line| line.strip_prefix("  group: "))?;
 
@@ -32,7 +30,6 @@ impl<'a> SceneCard<'a> {
         Some(SceneCard {
             title: title.trim_matches('"'),
             group,
-            minutes: minutes.trim_end_matches('}').parse().ok()?,
             stage_counts: stage_counts.collect(),
         })
     }
@@ -40,7 +37,7 @@ impl<'a> SceneCard<'a> {
     /// Writes the card as a line of tab-separated fields.
     pub fn to_line(&self) -> String {
         let counts: Vec<String> = self.stage_counts.iter().map(usize::to_string).collect();
-        format!("{}\t{}\t{}\t{}\n", self.title, self.group, self.minutes, counts.join("\t"))
+        format!("{}\t{}\t{}\n", self.title, self.group, counts.join("\t"))
     }
 
     /// Reads such a line.
@@ -49,7 +46,6 @@ impl<'a> SceneCard<'a> {
         Some(SceneCard {
             title: fields.next()?,
             group: fields.next()?,
-            minutes: fields.next()?.parse().ok()?,
             stage_counts: fields.filter_map(|count| count.parse().ok()).collect(),
         })
     }

@@ -13,13 +13,13 @@ use protocol::{
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{choices, on_move, skip_wait};
+use super::{choices, notices, on_move, skip_wait};
 use crate::kit::display::minutes;
 use crate::kit::icon::{self, icon};
 use crate::kit::readline::History;
 use crate::page::terminal::entry::{Entry, one_line};
 use crate::page::terminal::screen::{TerminalActivity, TerminalScreen};
-use crate::page::{Action, Bus, LayoutAction, Move, OutputPlace, Page, Screen};
+use crate::page::{Action, Bus, LayoutAction, Move, OutputPlace, Page};
 use crate::places::history::bookmarks;
 use crate::places::terminal::{asks_for_command, shown_command};
 use crate::platform::focus::{DIAGRAM, focus};
@@ -98,36 +98,8 @@ pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
         output: page.stage_output().map(|(place, _)| place),
         hides_command: page.emphasized_stage().is_some_and(|it| it.hides_command),
         choices: choices::choices(page, bus),
-        warning: warning(page),
+        warning: notices::projected_warning(page),
     })
-}
-
-fn warning(page: &Page) -> Option<String> {
-    let status = page.activity.scene()?.status;
-    let lecture = page.lecture()?;
-    let Some(next) = lecture.target(Move::Next) else {
-        // The reader's scene pane and a single scene file aren't lectures, so they announce no end.
-        if lecture.is_from_notes && page.visit.is_none()
-            || lecture.is_scene_file(lecture.position.slide)
-        {
-            return None;
-        }
-        let has_ended = status.is_finished && page.screen() == Screen::Present;
-        let has_more = lecture.slide_range().end < lecture.deck.slides.len();
-        let text = if has_more { t!("present-end-of-first") } else { t!("present-end") };
-        return has_ended.then(|| text.into());
-    };
-    // During Follow, Next goes to the next hop.
-    if lecture.request.is_some() || page.run.time.story().is_some() {
-        return None;
-    }
-    if status.is_improvised {
-        return Some(t!("present-next-discards").into());
-    }
-
-    let time = minutes(lecture.stage()?.end);
-    let rewinds = status.has_run_on && next.slide == lecture.position.slide;
-    rewinds.then(|| t!("present-next-rewinds", time))
 }
 
 /// Renders the line. Longer output takes space from the diagram until it's closed.
@@ -211,7 +183,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                             { command(entry) }<samp class={classes!(failed)}>{ inline.unwrap_or_default() }</samp>
                         </p>
                     } else {
-                        <p class="present-last quiet"><span class="for-keyboard">{ t!("present-hint") }</span><span class="for-touch">{ t!("present-hint-touch") }</span></p>
+                        <p class="present-last quiet"><span class="for-touch">{ t!("present-hint-touch") }</span></p>
                     }
                     <input id="present-command" ref={field} type={field_type} autocomplete="off" autocapitalize="off" spellcheck="false"
                         aria-label={t!("present-command")} {placeholder} class={classes!(has_run.then_some("has-run"))} {onkeydown} {oninput} {onblur} />

@@ -1,4 +1,4 @@
-//! The bar at the bottom of Present mode: the steps, the timeline and the menus.
+//! The bar at the bottom of Present mode: the steps, the clock and the menus.
 
 use std::rc::Rc;
 
@@ -49,8 +49,9 @@ pub fn controls(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             { steps::steps(page, bus) }
             <div class="present-time">
                 { play(time.clock.playing, false, bus) }
-                <Slider at={time.at} look={time.look().cloned()} track={time.track.clone()} filter={page.filter}
-                    selected={page.run.details.selected.clone()} playing={time.clock.playing} is_scene={is_lecture} />
+                if !is_lecture {
+                    { slider(page) }
+                }
                 <output class="time" aria-label={t!("web-timeline-clock")}>
                     { if is_lecture { minutes(time.at) } else { moment(time.at) } }
                 </output>
@@ -68,6 +69,15 @@ pub fn controls(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             <button type="button" id="leave" class="key" aria-label={t!("web-follow-exit")} title={t!("web-follow-exit")}
                 onclick={bus.act.reform(|_| Action::Screen(Screen::Play))}>{ icon(icon::CLOSE) }</button>
         </section>
+    }
+}
+
+/// Renders the timeline's slider. In a lecture, only the notes window has it.
+pub fn slider(page: &Page) -> Html {
+    let time = &page.run.time;
+    html! {
+        <Slider at={time.at} look={time.look().cloned()} track={time.track.clone()} filter={page.filter}
+            selected={page.run.details.selected.clone()} playing={time.clock.playing} is_scene={page.lecture().is_some()} />
     }
 }
 
@@ -123,7 +133,7 @@ fn more(page: &Page, bus: &Bus) -> Html {
                             { row("embed-scene", t!("present-embed"), "", embed_code::copy_for_scene(scene, bus)) }
                         }
                     }
-                    if let (Some(scene), false) = (scene, query::is_figure()) {
+                    if let Some(scene) = scene && !query::is_figure() {
                         { row("edit-scene", t!("present-scene-edit"), "", scene_file::on_edit_copy(scene, bus)) }
                     }
                 </ul>

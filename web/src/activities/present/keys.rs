@@ -161,7 +161,7 @@ impl KeyState {
             Focus::Slider
         } else if has("[type=range]:focus") {
             Focus::Diagram
-        } else if has("input:focus, textarea:focus") {
+        } else if has("input:not([type=radio]):focus, textarea:focus") {
             Focus::Text
         } else if has("dialog[open], select:focus") {
             Focus::Popup

@@ -85,7 +85,7 @@ fn choice(choice: &SceneChoice) -> Html {
 }
 
 /// Renders the current stage's sentence, and the one that the next press shows.
-fn cue(lecture: &LectureState) -> Html {
+pub fn cue(lecture: &LectureState) -> Html {
     let current = lecture.stage().map(StageOutline::text);
     let next = lecture.next_stage().map(StageOutline::text).filter(|text| !text.is_empty());
     if current.is_none() && next.is_none() {
@@ -104,16 +104,15 @@ fn cue(lecture: &LectureState) -> Html {
     }
 }
 
-/// Renders the content of the notes window: the current slide's notes, or else the bookmarks.
-pub fn for_window(page: &Page) -> Html {
+/// Renders the current slide's notes, or else the bookmarks.
+pub fn of_presentation(page: &Page) -> Html {
     let Some(lecture) = page.lecture() else { return bookmarks(page) };
     let position = lecture.position;
-    let next = lecture.slide_range().find(|slide| *slide > position.slide);
+    let next = lecture.slide_after(position.slide);
     let next = next.and_then(|slide| lecture.deck.slides.get(slide)).map(|slide| &slide.title);
 
     html! {
         <>
-            { cue(lecture) }
             { of_slide(lecture, position.slide, Some(position.step), true) }
             if let Some(title) = next {
                 <p class="up-next">{ t!("present-up-next", title) }</p>

@@ -7,7 +7,7 @@ use protocol::{Command, LECTURES, SceneAddress, SceneCommand};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::{copy_lecture, notes, notes_window, on_click, qr, scene_file};
+use super::{copy_lecture, notes, notes_window, on_click, qr, route, scene_file};
 use crate::gate::Cleared;
 use crate::kit::icon::{self, icon};
 use crate::kit::thumbnail::thumbnail;
@@ -94,7 +94,7 @@ fn Overview(props: &OverviewProps) -> Html {
         let preview = previewed.setter();
         let preview = Callback::from(move |()| preview.set(index));
         html! {
-            <li>
+            <li class={classes!((!lecture.is_on(lecture.route, index)).then_some("skipped"))}>
                 <span class={classes!("slide-group", starts_group.then_some("first"))} style={format!("--cards:{cards}")}>{ if starts_group { slide.group.as_str() } else { "" } }</span>
                 <button type="button" class={classes!("slide-card", (*previewed == index).then_some("previewed"))}
                     aria-current={current.filter(|it| it.slide == index).map(|_| "true")} onclick={choose.reform(move |_| index)}
@@ -117,7 +117,7 @@ fn Overview(props: &OverviewProps) -> Html {
         <dialog class="lecture-overview" ref={dialog} aria-label={t!("present-overview")} oncancel={close.reform(|_| ())} {onkeydown}>
             <header>
                 <h2>{ title }</h2>
-                <p>{ length(lecture, range.clone()) }</p>
+                { length(lecture, range.clone(), &bus) }
                 { for built_in.map(|index| switch_button(index, lecture.position.slide, previewed.setter())) }
                 if built_in.is_some() && qr::is_reachable() {
                     <span class="copy-link"><CopyButton text={Cleared::without_run(format!("{}{}", here(), SceneAddress::start_of(first)))} label={t!("present-copy-link")} /></span>
@@ -179,22 +179,17 @@ fn switch_button(shown: usize, current_slide: usize, preview: UseStateSetter<usi
     }
 }
 
-/// Describes the length of the lecture that has these slides.
-fn length(lecture: &LectureState, slides: Range<usize>) -> String {
-    let count = slides.len();
+/// Renders the length of the lecture that has these slides.
+fn length(lecture: &LectureState, slides: Range<usize>, bus: &Bus) -> Html {
     if lecture.scenes.is_empty() {
-        return t!("web-loading").into();
+        html! { <p>{ t!("web-loading") }</p> }
+    } else if lecture.is_scene_file(slides.start) {
+        html! { <p></p> }
+    } else if lecture.is_from_notes {
+        html! { <p>{ t!("present-slide-count", count = slides.len()) }</p> }
+    } else {
+        route::length(lecture, slides, bus)
     }
-    if lecture.is_scene_file(slides.start) {
-        return String::new();
-    }
-    if lecture.is_from_notes {
-        return t!("present-slide-count", count);
-    }
-
-    let minutes: u32 =
-        slides.filter_map(|slide| lecture.scene_of(slide)).map(|scene| scene.minutes).sum();
-    t!("present-length", count, minutes)
 }
 
 fn on_key(event: &KeyboardEvent, close: &Callback<()>) {

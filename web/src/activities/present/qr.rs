@@ -19,13 +19,9 @@ const SCREEN_MODULES_MAX: i32 = 105;
 
 /// Renders the corner of the heading: a scene's address and code, or a button for the cluster's code.
 pub fn corner(page: &Page, bus: &Bus) -> Html {
+    // The notes window and the More menu explain why there is no code.
     if LocalAddress::of(&here()).is_some() {
-        return html! {
-            <button type="button" class={classes!("audience", "quiet", page.activity.scene().is_none().then_some("button"))}
-                onclick={on_click(bus, PresentAction::Overlay(Some(Overlay::SceneCode)))}>
-                { t!("web-share-no-qr") }
-            </button>
-        };
+        return Html::default();
     }
     if page.activity.scene().is_none() {
         return html! {
@@ -64,10 +60,6 @@ pub fn show_state(bus: &Bus) -> Callback<MouseEvent> {
 
 /// Renders the scene's code at the size of the screen.
 pub fn scene_overlay(page: &Page, bus: &Bus) -> Html {
-    if let Some(address) = LocalAddress::of(&here()) {
-        return explanation(address, bus);
-    }
-
     let Some(link) = scene_link(page) else {
         return link_overlay(
             own_link(page).unwrap_or_default(),

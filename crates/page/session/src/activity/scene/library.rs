@@ -126,7 +126,7 @@ mod tests {
     fn a_blank_outline_has_the_title_and_the_stages_of_its_file() {
         let summary = |scene: &SceneOutline| {
             let stage_counts = Vec::from_iter(scene.steps.iter().map(|step| step.stages.len()));
-            format!("{}, {}, {}, {stage_counts:?}", scene.title, scene.group, scene.minutes)
+            format!("{}, {}, {stage_counts:?}", scene.title, scene.group)
         };
 
         let outlines = Library::default().outlines();

@@ -260,11 +260,20 @@ fn a_step_shows_each_file_that_it_applies() {
     }
 }
 
+/// The Teach page and the manual state these durations in words.
 #[test]
-fn the_first_lecture_takes_an_hour() {
-    let scenes = &scenes().unwrap()[LECTURES[0].clone()];
-    let minutes: u32 = scenes.iter().map(|scene| scene.outline.minutes).sum();
-    assert!((55..=65).contains(&minutes), "{minutes}");
+fn the_lectures_take_as_long_as_they_say() {
+    let outlines = Scene::blank_outlines();
+    let minutes = |scenes: &[usize]| {
+        let presses = scenes.iter().map(|scene| outlines[*scene].stage_count()).sum();
+        protocol::minutes_to_present(presses)
+    };
+    let [first, second] = LECTURES.map(Vec::from_iter);
+
+    assert!((110..=130).contains(&minutes(&first)), "{}", minutes(&first));
+    assert!((45..=60).contains(&minutes(&second)), "{}", minutes(&second));
+    let short_route = minutes(&protocol::ONE_HOUR_SCENES);
+    assert!((50..=60).contains(&short_route), "{short_route}");
 }
 
 #[test]
