@@ -19,7 +19,7 @@ use i18n::t;
 use protocol::{Answer, EventRow, Inspection, Kind, Log, State, StatusIcon, Verdict};
 
 pub use actions::open::of as open_actions;
-pub use causes::who;
+pub use causes::{is_kubectl, who};
 
 use crate::changes::micros;
 use crate::infra::Infra;

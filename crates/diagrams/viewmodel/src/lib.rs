@@ -54,7 +54,7 @@ pub use examples::EXAMPLES_URL;
 pub use facts::{Assumption, Facts, NoFacts, Usage};
 pub use infra::{Component, Infra, Machine, Member};
 pub use inspect::{
-    Source, Write, explain, inspect, inspect_with, object_key_of, open_actions, who,
+    Source, Write, explain, inspect, inspect_with, is_kubectl, object_key_of, open_actions, who,
 };
 pub use item::{
     DEFINED, component_key, key_of, kind_of, parse_component_key, reference, subject_of,

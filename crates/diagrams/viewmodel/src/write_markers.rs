@@ -66,7 +66,7 @@ pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
         "cloud-controller-manager" => component_key("cloud-controller-manager", ""),
         "kube-apiserver" | "apiserver" | "" => return None,
         _ if pod_name(actor).is_some() => actor.into(),
-        _ if actor.starts_with("kubectl") => "client/kubectl".into(),
+        _ if crate::is_kubectl(actor) => "client/kubectl".into(),
         _ if actor.ends_with("-controller") || actor == "kube-controller-manager" => {
             component_key("kube-controller-manager", "")
         }

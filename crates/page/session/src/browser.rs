@@ -26,7 +26,7 @@ use viewmodel::{Source as _, key_of};
 
 use crate::observe::source::ClusterSource;
 use crate::outbox::Outbox;
-use crate::run::Run;
+use crate::run::{Run, finish_instant};
 use client::Route;
 pub(crate) use requests::{RecentRequests, SentRequest, sender};
 use url::Url;
@@ -174,8 +174,7 @@ impl Browser {
             from: sender(&route.from).into(),
             url: route.url.to_string().into(),
         });
-        // A replay runs all events of its last instant.
-        copy.run_until(copy.now());
+        finish_instant(&mut copy);
         Cow::Owned(copy)
     }
 
@@ -198,9 +197,10 @@ impl Browser {
             } else {
                 requests.preview(&route.from, &route.url.to_string(), self.loads, run)
             };
+
             let response = sent.as_ref().and_then(|(_, trace)| trace.http());
-            let moved = response.filter(|response| (300..400).contains(&response.status));
-            match moved.and_then(|response| url.join(response.header("Location")?)) {
+            let redirect = response.filter(|response| (300..400).contains(&response.status));
+            match redirect.and_then(|response| url.join(response.header("Location")?)) {
                 Some(next) if visited.len() < REDIRECTS_MAX => {
                     visited.push(std::mem::replace(&mut url, next));
                 }
@@ -218,10 +218,10 @@ impl Browser {
         match &sent {
             Some((id, trace)) => {
                 page.request = Some(*id);
-                describe(&mut page, trace);
-                (page.cause, page.about) = error_page::of(run, &route, trace);
+                fill_status(&mut page, trace);
+                (page.cause, page.about) = error_page::cause(run, &route, trace);
                 if let Some(response) = trace.http() {
-                    show(&mut page, response, cluster, &route);
+                    fill_body(&mut page, response, cluster, &route);
                 }
             }
             None => {
@@ -244,11 +244,13 @@ impl Browser {
 }
 
 /// Fills in the status line.
-fn describe(page: &mut WebPage, trace: &Trace) {
+fn fill_status(page: &mut WebPage, trace: &Trace) {
     page.status = error_page::status(trace);
     page.ok = trace.http().is_some_and(|response| response.status < 400);
+
+    // Only a response says which Pod and node have served it.
     let ms = trace.latency.as_millis().max(1);
-    let place = trace.place.as_ref().filter(|_| trace.http().is_some());
+    let place = trace.http().and(trace.place.as_ref());
     let pod = place.and_then(|place| place.pod.clone());
     page.pod = pod.map(|(namespace, name)| key_of(Pod::INFO, &ObjectKey::new(namespace, name)));
     page.detail = match place.filter(|place| !place.node.is_empty()) {
@@ -258,15 +260,17 @@ fn describe(page: &mut WebPage, trace: &Trace) {
 }
 
 /// Fills in the body, and loads the style sheets that it links to on its own host.
-fn show(page: &mut WebPage, response: &HttpResponse, cluster: &Cluster, route: &Route) {
+fn fill_body(page: &mut WebPage, response: &HttpResponse, cluster: &Cluster, route: &Route) {
     let limited = |text: &str| text.chars().take(BODY_CHARS_MAX).collect::<String>();
     let body = limited(&response.body);
     if body.len() < response.body.len() && page.cause.is_empty() {
         page.cause = t!("browser-truncated", count = BODY_CHARS_MAX);
     }
+
     // Static file servers label every file as HTML, so look at the body too.
-    let declared = response.header("Content-Type").is_none_or(|kind| kind.contains("html"));
-    page.is_html = declared && body.contains('<') && !body.trim_start().starts_with(['{', '[']);
+    let may_be_html = response.header("Content-Type").is_none_or(|kind| kind.contains("html"));
+    page.is_html = may_be_html && body.contains('<') && !body.trim_start().starts_with(['{', '[']);
+
     let links = style_links(&body).filter_map(|href| route.url.join(href));
     for url in links.filter(|url| url.host == route.url.host).take(STYLES_MAX) {
         let trace = cluster.preview_response(sender(&route.from), &url.to_string(), 0);

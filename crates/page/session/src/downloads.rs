@@ -25,7 +25,7 @@ use protocol::{FetchRequest, FetchResult, Message, Start};
 
 use crate::observe::printed;
 use crate::outbox::Outbox;
-use crate::run::Run;
+use crate::run::{ParsedLink, Run};
 use crate::workspace::{Workspace, examples};
 pub(crate) use folders::{DownloadedFolder, class_address, opened_course};
 pub(crate) use links::without_repositories;
@@ -151,15 +151,21 @@ impl Downloads {
         self.client.refusal = None;
     }
 
-    /// Starts downloading what `start` leaves out. Returns false if it can boot as it is.
-    pub fn begin_start(&mut self, start: &Start, out: &mut Outbox) -> bool {
+    /// Starts downloading what `start` leaves out. Returns false if it can boot as it is. `link`
+    /// is the link of `start`, if it has one.
+    pub fn begin_start(
+        &mut self,
+        start: &Start,
+        link: Option<&ParsedLink>,
+        out: &mut Outbox,
+    ) -> bool {
         self.cancel_opening(out);
         let opening = match start {
             Start::Student { lesson, name } => {
                 Opening::Assignment { lesson: lesson.clone(), name: name.clone() }
             }
             _ if self.is_enabled
-                && let Some(link) = links::OpeningLink::of(start) =>
+                && let Some(link) = link.and_then(links::OpeningLink::of) =>
             {
                 Opening::Link(Box::new(link))
             }

@@ -1,6 +1,6 @@
 //! Routes each command of the page to the owner of the state that it changes.
 //!
-//! The host decides nothing about a cluster. It holds commands back until they can run, lends each
+//! The host decides nothing about a cluster. It holds commands back until they can run, passes each
 //! owner what it needs, and replaces the owners when another run boots.
 
 mod activities;
@@ -146,10 +146,10 @@ impl Host {
         }
 
         let boots = self.boots;
-        let earlier = self.waiting.len();
+        let earlier_count = self.waiting.len();
         self.execute(command, clock, memory);
         if self.boots != boots {
-            self.waiting.drain(..earlier);
+            self.waiting.drain(..earlier_count);
         }
     }
 
@@ -208,8 +208,9 @@ impl Host {
             ),
             Command::Translation(catalogs) => self.set_translation(&catalogs, wall),
             Command::Find(text) => {
-                self.out
-                    .extend(self.run.as_ref().map(|run| Message::Found(run.views().find(&text))));
+                if let Some(run) = &self.run {
+                    self.out.push(Message::Found(run.views().find(&text)));
+                }
             }
             Command::Resources(query) => {
                 self.view.query_resources(query, self.run.as_mut(), &mut self.out)
@@ -274,12 +275,8 @@ impl Host {
             }
             command => {
                 let Some(run) = &mut self.run else { return };
-                match self
-                    .state
-                    .timeline
-                    .context(run, &mut self.out, wall)
-                    .load_branch_for(&command)
-                {
+                let mut timeline = self.state.timeline.context(run, &mut self.out, wall);
+                match timeline.load_branch_for(&command) {
                     Ok(false) => self.with_timeline(wall, |timeline| timeline.handle(command)),
                     Ok(true) => self.waiting.push_front(Command::Time(command)),
                     Err(reason) => self.out.notice(reason),
@@ -302,7 +299,8 @@ impl Host {
         self.with_timeline(wall, |timeline| timeline.send_history_view());
     }
 
-    /// Lends the run to the timeline. If another branch is live afterward, the other owners follow.
+    /// Calls `work` with the timeline, if there is a run. If another branch is live afterward, the other
+    /// owners follow.
     fn with_timeline<T: Default>(
         &mut self,
         wall: f64,
@@ -322,7 +320,7 @@ impl Host {
         self.with_terminal(|terminal| terminal.follow_branch(change));
     }
 
-    /// Lends the run and its files to the terminals.
+    /// Calls `work` with the terminals, if there is a run.
     fn with_terminal<T: Default>(&mut self, work: impl FnOnce(&mut TerminalContext<'_>) -> T) -> T {
         let Some(run) = &mut self.run else { return T::default() };
         let RunState { terminals, workspace, requests, .. } = &mut self.state;

@@ -120,8 +120,8 @@ pub(crate) fn remote(file: &RemoteFile) -> Result<Import, String> {
 /// Converts the bytes of an uploaded file to text, whatever its encoding.
 pub(crate) fn decode_upload(contents: &str) -> Result<String, String> {
     manifest::read_text(&base::bytes::bytes(contents)).map_err(|error| match error {
-        manifest::DecodeError::Binary => t!("file-binary").into(),
-        manifest::DecodeError::Truncated => t!("file-truncated").into(),
+        DecodeError::Binary => t!("file-binary").into(),
+        DecodeError::Truncated => t!("file-truncated").into(),
     })
 }
 

@@ -41,7 +41,7 @@ use replay::Opening;
 pub(crate) use replay::{REQUESTS_MAX, ReplayRecord};
 use script::Script;
 pub(crate) use sharing::run_file;
-pub(crate) use start::{DEFAULT, StartError, subscription_of};
+pub(crate) use start::{DEFAULT, ParsedLink, StartError, subscription_of};
 pub(crate) use time_slice::{SLICE_MS, SlicedSeek};
 
 /// A cluster with more objects than this is large.
@@ -163,10 +163,9 @@ impl Run {
         !has_commands && self.question.is_none() && self.draft.is_empty()
     }
 
-    /// Runs the simulator events that have the displayed time. A replay of the log runs them before an
-    /// input of that time, so the live run has to as well.
+    /// Calls [`finish_instant`] on the displayed cluster.
     pub fn finish_instant(&mut self) {
-        self.cluster.run_until(self.cluster.now());
+        finish_instant(&mut self.cluster);
     }
 
     /// Runs a new command on the displayed cluster, and returns its log position. If it changes the
@@ -180,4 +179,11 @@ impl Run {
         }
         number
     }
+}
+
+/// Runs the simulator events that have the cluster's current time, between which a time slice can end.
+///
+/// A replay runs them before an input of that time, and before it ends, so the live run has to as well.
+pub(crate) fn finish_instant(cluster: &mut Cluster) {
+    cluster.run_until(cluster.now());
 }

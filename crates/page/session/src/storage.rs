@@ -20,7 +20,7 @@ use crate::downloads;
 use crate::observe::actions;
 use crate::observe::feed::micros;
 use crate::outbox::Outbox;
-use crate::run::{Attachments, Run, run_file};
+use crate::run::{Attachments, Run, finish_instant, run_file};
 use crate::workspace::{self, Workspace};
 use suspend_data::Package;
 
@@ -31,6 +31,8 @@ const REPORT_MS: f64 = 1_500.0;
 const IDLE_BYTES_PER_MS: f64 = 50.0;
 /// How much virtual time after the last action is saved. A reload has to replay all of it.
 const IDLE_MAX: Duration = Duration::secs(600);
+/// An idle run is reported again once its clock has advanced by one in this many parts of its length.
+const IDLE_REPORT_PARTS: u64 = 100;
 /// Maximum characters of the last action's description.
 const DETAIL_CHARS_MAX: usize = 120;
 
@@ -40,7 +42,7 @@ pub(crate) struct Storage {
     /// The page's terminal output and bookmarks.
     annotations: Option<Annotations>,
     /// The wall-clock and virtual times of the last report.
-    last: Option<(f64, Instant)>,
+    last_report: Option<(f64, Instant)>,
     has_warned: bool,
     sent: SentRun,
 }
@@ -84,8 +86,9 @@ impl Storage {
         out: &mut Outbox,
     ) {
         let share = Share { view, ..run.to_saved_share() };
-        let last = if run.is_fast_forwarding() { run.replay().back() } else { None };
-        let last = last.or(run.live().log().last()).map(|entry| actions::describe(&entry.command));
+        let last_queued = if run.is_fast_forwarding() { run.replay().back() } else { None };
+        let last_entry = last_queued.or(run.live().log().last());
+        let detail = last_entry.map(|entry| actions::describe(&entry.command)).unwrap_or_default();
 
         // Compressing is most of the work, and waiting doesn't make a run fit into a link.
         let entry_count = run.live().log().len();
@@ -99,11 +102,11 @@ impl Storage {
             && downloads::without_repositories(share.clone()).to_link().is_none();
 
         let opens = run.opening_time() - Instant::START;
-        let file =
-            || Report::with_start(&share, version, run.seed(), opens).ok().map(|it| it.write());
+        let file = || Some(Report::with_start(&share, version, run.seed(), opens).ok()?.write());
         let Some(live) = link.or_else(file) else { return };
         let fragment = Attachments::of(run, self.annotations.clone(), &share.log).join(&live);
         let actions = package.and_then(|package| package.actions(&share));
+
         let has_progressed = entry_count != self.sent.entry_count
             || share.step != self.sent.step
             || share.standing != self.sent.progress;
@@ -120,7 +123,7 @@ impl Storage {
             actions: actions.or((live != fragment).then_some(live)),
             fragment,
             title: title.into(),
-            detail: last.unwrap_or_default().chars().take(DETAIL_CHARS_MAX).collect(),
+            detail: detail.chars().take(DETAIL_CHARS_MAX).collect(),
             has_progressed,
         }));
         if is_too_long {
@@ -131,7 +134,7 @@ impl Storage {
     /// Reports from time to time that the live clock has advanced.
     pub(crate) fn report_elapsed(&mut self, run: &Run, wall: f64, out: &mut Outbox) {
         let now = run.live().now();
-        let (reported_ms, reported) = *self.last.get_or_insert((wall, now));
+        let (reported_ms, reported) = *self.last_report.get_or_insert((wall, now));
         let mut interval_ms = REPORT_MS;
         if run.live().log().len() == self.sent.entry_count {
             interval_ms = interval_ms.max(self.sent.bytes as f64 / IDLE_BYTES_PER_MS);
@@ -143,8 +146,8 @@ impl Storage {
         let acted = run.live().log().last().map_or(Instant::START, |entry| entry.at);
         let is_idle = now - acted.max(run.opening_time()) > IDLE_MAX;
         // An idle run is reported ever more rarely, so that a forgotten tab stops writing.
-        if !is_idle || micros(now).abs_diff(micros(reported)) > micros(now) / 100 {
-            self.last = Some((wall, now));
+        if !is_idle || micros(now).abs_diff(micros(reported)) > micros(now) / IDLE_REPORT_PARTS {
+            self.last_report = Some((wall, now));
             let unsaved_until = is_idle.then(|| micros(now));
             out.push(Message::Time(TimeMessage::Elapsed { unsaved_until }));
         }
@@ -167,7 +170,7 @@ impl Storage {
         let mut workspace = workspace.clone();
         workspace.write_shared_drafts(run);
         let mut live = run.live().clone();
-        live.run_until(live.now());
+        finish_instant(&mut live);
 
         let share = Share { view, ..run.to_backup_share(&live) };
         let mut attachments = Attachments::of(run, self.annotations.clone(), &share.log);

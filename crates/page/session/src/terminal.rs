@@ -120,9 +120,9 @@ impl OutputTarget {
 }
 
 impl TerminalContext<'_> {
-    /// Executes a command of the terminal, or another input, against the displayed cluster.
+    /// Executes a command of the terminal, or another input, against the displayed cluster. The caller
+    /// must have called [`Run::finish_instant`].
     pub fn execute(&mut self, command: Command) {
-        self.run.finish_instant();
         let input = input(&command);
         if input.is_some() {
             self.run.skip_link_check();
@@ -200,6 +200,7 @@ impl TerminalContext<'_> {
             self.out.push(Message::Applied { lines: Vec::new(), problems });
             return;
         }
+
         let session = self.run.cluster().sessions();
         self.running().insert(session, OutputTarget::Editor(yaml.into(), Vec::new()));
         self.enter(input, None);
@@ -280,6 +281,7 @@ impl TerminalContext<'_> {
                 self.out.push(printed::ended(id));
             }
         }
+
         self.terminals.running.retain(|session, _| keeps_running(session));
         self.terminals.background.retain(|session, _| keeps_running(session));
         self.send_prompt();

@@ -43,7 +43,7 @@ enum Displayed {
     Live,
     /// An earlier time, or another branch.
     Past(Box<HistoryView>),
-    /// A hop of a change or request.
+    /// A step of a change or request that the user follows.
     Following(Box<Following>),
 }
 
@@ -75,7 +75,7 @@ impl Timeline {
         self.playback.playing()
     }
 
-    /// Returns the clock as the page shows it. It stands still at a hop of Follow.
+    /// Returns the clock as the page shows it. It stands still at a step of Follow.
     pub fn clock_state(&self) -> ClockState {
         let state = self.playback.state();
         ClockState { playing: state.playing && !self.is_following(), ..state }
@@ -129,7 +129,7 @@ impl TimelineContext<'_> {
         match command {
             TimeCommand::Go { branch, at } => self.seek_to(branch.map(BranchId), instant(at)),
             TimeCommand::Walk(by) => {
-                let (_, at) = self.seek_target();
+                let at = self.seek_target().at;
                 self.seek_to(None, Instant(at.0.saturating_add(by)));
             }
             TimeCommand::Compare(with) => self.compare(with.map(BranchId)),
@@ -177,7 +177,7 @@ impl TimelineContext<'_> {
         match std::mem::take(&mut self.timeline.displayed) {
             Displayed::Live => {}
             Displayed::Past(view) => {
-                self.run.back();
+                self.run.show_live();
                 self.play(view.was_playing || self.timeline.is_playing());
                 // Another branch has no present to compare with.
                 if self.run.is_comparing() {

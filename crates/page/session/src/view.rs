@@ -61,10 +61,11 @@ impl PageView {
     pub fn show_stage(&mut self, run: &mut Run) {
         if run.plays_scene() && !self.diagrams.is_empty() {
             let stage = run.first_diagram();
-            let subject = stage.filter(|it| !it.view.is_inside()).and_then(|it| it.focus.clone());
+            let subject =
+                stage.filter(|stage| !stage.view.is_inside()).and_then(|stage| stage.focus.clone());
 
             self.diagrams = vec![Subscription::new(View::Cluster, None)];
-            self.diagrams.extend(stage.filter(|it| it.view != View::Cluster).cloned());
+            self.diagrams.extend(stage.filter(|stage| stage.view != View::Cluster).cloned());
             for diagram in &mut self.diagrams {
                 diagram.subject = Subject::object(subject.clone());
             }
@@ -155,8 +156,10 @@ impl PageView {
     ) -> Option<Message> {
         let view = self.diagrams.last()?.view;
         let pane = self.manifest_pane.as_mut()?;
-        let is_due = is_requested || pane.is_outdated(run, timeline.is_playing(), wall);
-        is_due.then(|| pane.update(run, boots, workspace, view, wall)).flatten()
+        if !is_requested && !pane.is_outdated(run, timeline.is_playing(), wall) {
+            return None;
+        }
+        pane.update(run, boots, workspace, view, wall)
     }
 
     /// Sends the question or answer to the page if it changed.
@@ -251,9 +254,10 @@ impl PageView {
 
         // Throttle frames that only advance the clock.
         let is_requested = out.take_frame_request();
-        let has_news = !(frame.views.is_empty() && frame.beside.is_empty() && frame.log.is_empty());
+        let has_changes =
+            !(frame.views.is_empty() && frame.beside.is_empty() && frame.log.is_empty());
         let is_clock_due = frame.clock.playing && self.frames.ms_since_sent(wall) >= CLOCK_MS;
-        if is_requested || has_news || is_clock_due {
+        if is_requested || has_changes || is_clock_due {
             out.push(self.frames.send(frame, wall));
         }
     }

@@ -59,6 +59,13 @@ pub struct Observation {
     pub is_reported: bool,
 }
 
+impl Observation {
+    /// Returns whether a controller has left the object's work for later.
+    pub fn is_wait(&self) -> bool {
+        self.reason.as_str() == "Waiting"
+    }
+}
+
 /// The stages of a Pod's start, in order. A failure hides those of all later stages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {

@@ -24,6 +24,9 @@ use replay::Replayer;
 /// Maximum number of links returned.
 const LINKS_MAX: usize = 5;
 
+/// The verb of a link that stands for a decision alone.
+const DECIDE: &str = "decide";
+
 /// A link in a causal chain: a field, and the write or decision behind it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
@@ -121,6 +124,21 @@ impl RootCause {
 }
 
 impl Link {
+    /// Returns whether the link stands for a decision alone, without a write.
+    pub fn is_decision(&self) -> bool {
+        self.verb == DECIDE
+    }
+
+    /// Returns whether the write created the object.
+    pub fn is_creation(&self) -> bool {
+        self.verb == "create"
+    }
+
+    /// Returns whether the write deleted the object.
+    pub fn is_deletion(&self) -> bool {
+        self.verb == "delete"
+    }
+
     /// Returns the number of the command or fault that ends the chain here.
     pub fn command(&self) -> Option<u32> {
         match self.end.as_ref()?.act {
@@ -338,7 +356,7 @@ fn decision_link(cluster: &Cluster, finding: &Finding) -> Link {
         revision: finding.revision,
         before: None,
         who: finding.observation.by.clone(),
-        verb: "decide",
+        verb: DECIDE,
         evidence: Some(finding.observation.clone()),
         explanation: String::new(),
         end: None,
@@ -369,7 +387,7 @@ fn from_evidence(
                     first.at = finding.at;
                     first.revision = finding.revision;
                     first.who = finding.observation.by.clone();
-                    first.verb = "decide";
+                    first.verb = DECIDE;
                 }
             }
             _ => links.push(decision_link(records.then(), finding)),
@@ -393,7 +411,7 @@ fn from_evidence(
     let last = links.last_mut().expect("there is a finding");
     match confirmed {
         // A fault changes no field, so it ends the chain at the last finding.
-        Some(cause) if cause.verb == "decide" => last.end = cause.end,
+        Some(cause) if cause.is_decision() => last.end = cause.end,
         Some(cause) => links.push(cause),
         None if is_explained => {}
         None => {

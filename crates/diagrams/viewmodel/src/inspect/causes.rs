@@ -241,12 +241,17 @@ pub fn who(actor: &str) -> String {
         "kubelet" => t!("actor-kubelet").into(),
         "generic-garbage-collector" => t!("actor-garbage-collector").into(),
         _ if let Some(name) = crate::write_markers::pod_name(actor) => format!("Pod {name}"),
-        _ if actor.starts_with("kubectl") => "kubectl".into(),
+        _ if is_kubectl(actor) => "kubectl".into(),
         _ => match actor.strip_suffix("-controller") {
             Some(name) => t!("actor-controller", kind = plain_kind(name)),
             None => actor.into(),
         },
     }
+}
+
+/// Returns whether the actor of a write is one of kubectl's field managers, such as `kubectl-edit`.
+pub fn is_kubectl(actor: &str) -> bool {
+    actor.starts_with("kubectl")
 }
 
 /// Returns the kind for a singular name (`ReplicaSet` for `replicaset`), or else the name with

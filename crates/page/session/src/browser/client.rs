@@ -32,15 +32,18 @@ pub fn route(cluster: &Cluster, chosen: &str, url: &Url) -> Route {
     if cluster.known_host(&url.host).is_some() {
         return through(EXTERNAL_CLIENT);
     }
+
     let service = service_at(cluster, &url.host);
     let service = service.as_ref().and_then(|object| object.get::<Service>());
     if service.is_none() && !is_internal(cluster, url) {
         return through(EXTERNAL_CLIENT);
     }
+
     let namespace = service.map_or("default", |service| &service.metadata.namespace);
     if let Some(pod) = best_pod(cluster, namespace, service) {
         return through(&pod);
     }
+
     // Without a running Pod, use a node. Nodes can't resolve Service names, but reach cluster IPs.
     let address = service.map(|service| &service.spec.cluster_ip);
     let address = address.and_then(|ip| ip.parse::<network::Ipv4Addr>().ok());
@@ -58,9 +61,11 @@ pub fn service_at(cluster: &Cluster, host: &str) -> Option<Object> {
     let name =
         host.trim_end_matches('.').trim_end_matches(".cluster.local").trim_end_matches(".svc");
     let (name, namespace) = name.split_once('.').unwrap_or((name, ""));
+
     let matches = |object: &Object| {
-        object.name() == name && (namespace.is_empty() || object.namespace() == namespace)
-            || object.get::<Service>().is_some_and(|service| service.spec.cluster_ip == host)
+        let has_name =
+            object.name() == name && (namespace.is_empty() || object.namespace() == namespace);
+        has_name || object.get::<Service>().is_some_and(|service| service.spec.cluster_ip == host)
     };
     let all = ClusterSource(cluster).select(Service::INFO, "", &Selector::default());
     all.into_iter().filter(matches).min_by_key(|object| object.namespace() != "default")
@@ -71,12 +76,15 @@ fn is_internal(cluster: &Cluster, url: &Url) -> bool {
     if let Ok(ip) = url.host.trim_matches(['[', ']']).parse::<IpAddr>() {
         return cluster.fabric().pod_at(ip).is_some();
     }
+
     // `web-0.web` names one Pod of a headless Service.
     let is_cluster_name = url.host.split_once('.').is_none_or(|(_, parent)| {
         url.host.contains(".svc") || service_at(cluster, parent).is_some()
     });
-    let outside = || cluster.preview("", &url.to_string(), 0);
-    is_cluster_name && outside().is_some_and(|t| matches!(t.outcome, Outcome::Unresolved { .. }))
+    is_cluster_name
+        && cluster
+            .preview("", &url.to_string(), 0)
+            .is_some_and(|trace| matches!(trace.outcome, Outcome::Unresolved { .. }))
 }
 
 /// Returns the Pods that can send a request and use cluster DNS. An empty namespace means all.
@@ -122,8 +130,10 @@ pub fn key_of_sender(sender: &str) -> Key {
 /// Lists the Pods that the user can choose. Includes the `chosen` one, even if it no longer exists.
 pub fn choices(cluster: &Cluster, chosen: &str) -> Vec<Choice> {
     let pods = senders(cluster, "");
-    let (own, others): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.namespace() == "default");
-    let mut keys: Vec<Key> = own.into_iter().chain(others).take(CLIENTS_MAX).map(pod_key).collect();
+    let (in_default, others): (Vec<_>, Vec<_>) =
+        pods.iter().partition(|pod| pod.namespace() == "default");
+    let mut keys: Vec<Key> =
+        in_default.into_iter().chain(others).take(CLIENTS_MAX).map(pod_key).collect();
     if chosen.starts_with("pod/") && !keys.iter().any(|key| key == chosen) {
         keys.push(chosen.into());
     }

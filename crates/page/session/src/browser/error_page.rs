@@ -43,25 +43,26 @@ pub fn too_many_redirects(page: &mut WebPage, visited: &[Url], next: &Url) {
 
 /// Returns the cause of a failure and the object to inspect for it, or a warning about a successful
 /// response. The text is empty if there is nothing to add to the response.
-pub fn of(run: &Run, route: &Route, trace: &Trace) -> (String, Option<Choice>) {
+pub fn cause(run: &Run, route: &Route, trace: &Trace) -> (String, Option<Choice>) {
     let cluster = run.cluster();
     let visit = Visit { trace, is_external: route.from == EXTERNAL_CLIENT, host: &route.url.host };
     let (chain, dependencies) = diagnosis::of_visit(cluster, &visit);
 
     let Some(explanation) = diagnosis::explain(cluster, &chain) else {
-        let error =
-            trace.certificate().and_then(|(it, _)| it.fault(visit.host, cluster.now(), true));
+        // The request has succeeded, but a real browser would reject a bad certificate.
+        let error = trace
+            .certificate()
+            .and_then(|(certificate, _)| certificate.fault(visit.host, cluster.now(), true));
         return (error.map(|why| t!("browser-cause-certificate", why)).unwrap_or_default(), None);
     };
     let calls = dependencies.iter().map(|address| t!("browser-cause-dependency", address));
     let text = calls.chain([explanation.sentences()]).collect::<Vec<_>>().join(" ");
 
     let request = &chain[0];
-    let object =
-        request.follows.as_ref().or(request.inputs.first()).filter(|it| it.get(cluster).is_some());
-    let link = object.map(|it| Choice {
-        key: key_of(it.kind, &it.key),
-        label: t!("browser-inspect", kind = it.kind.kind),
+    let object = request.follows.as_ref().or(request.inputs.first());
+    let link = object.filter(|object| object.get(cluster).is_some()).map(|object| Choice {
+        key: key_of(object.kind, &object.key),
+        label: t!("browser-inspect", kind = object.kind.kind),
     });
     (text, link)
 }

@@ -25,19 +25,20 @@ const PREVIEW_ID: u32 = 0;
 /// The diagram key of the sender for requests from the terminal itself.
 const TERMINAL: &str = "client/kubectl";
 
-/// The hops of recent requests, by trace ID.
+/// The recent requests, by trace ID.
 #[derive(Default)]
 pub struct RecentRequests {
     kept: VecDeque<(u32, SentRequest)>,
     /// The latest dry run.
     preview: Option<SentRequest>,
-    sent: u32,
+    /// The latest trace ID.
+    last_id: u32,
 }
 
 /// A request that Follow can step through.
 #[derive(Clone)]
 pub struct SentRequest {
-    /// Its hops.
+    /// Its steps.
     pub story: FollowState,
     /// Its path, for the diagram. A dry run is no decision of the cluster, so the page's own trace is
     /// always used.
@@ -45,20 +46,22 @@ pub struct SentRequest {
 }
 
 impl RecentRequests {
-    /// Returns the hops of request `id`, if it is still stored.
+    /// Returns request `id`, if it is still stored.
     pub fn find(&self, id: u32) -> Option<&SentRequest> {
-        let kept = self.kept.iter().find(|(kept, _)| *kept == id).map(|(_, story)| story);
-        kept.or(self.preview.as_ref().filter(|_| id == PREVIEW_ID))
+        if id == PREVIEW_ID {
+            return self.preview.as_ref();
+        }
+        self.kept.iter().find(|(kept_id, _)| *kept_id == id).map(|(_, request)| request)
     }
 
     /// Returns an empty list that doesn't reuse this one's IDs.
     pub fn for_next_run(&self) -> RecentRequests {
-        RecentRequests { sent: self.sent, ..RecentRequests::default() }
+        RecentRequests { last_id: self.last_id, ..RecentRequests::default() }
     }
 
-    fn next(&mut self) -> u32 {
-        self.sent += 1;
-        self.sent
+    fn next_id(&mut self) -> u32 {
+        self.last_id += 1;
+        self.last_id
     }
 
     /// Sends a request and reports its trace to the page. Returns the trace and its ID, or `None`
@@ -75,7 +78,7 @@ impl RecentRequests {
             Ok(trace) => trace,
             Err(reason) => {
                 out.push(Message::Trace(Box::new(protocol::Trace {
-                    id: self.next(),
+                    id: self.next_id(),
                     at: feed::micros(at),
                     from,
                     url,
@@ -176,12 +179,12 @@ impl RecentRequests {
         run: &Run,
         out: &mut Outbox,
     ) -> u32 {
-        let story = steps_of(run, at, &from, &url, trace);
-        let id = self.next();
+        let request = steps_of(run, at, &from, &url, trace);
+        let id = self.next_id();
         if self.kept.len() == REQUESTS_MAX {
             self.kept.pop_front();
         }
-        self.kept.push_back((id, story));
+        self.kept.push_back((id, request));
 
         let mut services = services_of(run, trace);
         trace.each_upstream(&mut |_, call| services.extend(services_of(run, call)));
@@ -221,7 +224,7 @@ fn services_of(run: &Run, trace: &Trace) -> Vec<Key> {
         && let Some(pod) = source.object(Pod::INFO, &api::Key::new(namespace, name))
     {
         for object in source.select(Service::INFO, pod.namespace(), &Selector::default()) {
-            if object.get::<Service>().is_some_and(|it| it.selects(&pod.meta().labels)) {
+            if object.get::<Service>().is_some_and(|service| service.selects(&pod.meta().labels)) {
                 services.push(api::Key::of(object.meta()));
             }
         }

@@ -26,8 +26,10 @@ impl Url {
         }
 
         let parts = base::Url::parse(text);
+        if parts.userinfo.is_some() {
+            return None;
+        }
         let tls = match &*parts.scheme.unwrap_or("http").to_ascii_lowercase() {
-            _ if parts.userinfo.is_some() => return None,
             "http" => false,
             "https" => true,
             _ => return None,
@@ -51,18 +53,25 @@ impl Url {
         if target.split(['/', '?']).next()?.contains(':') {
             return Url::parse(target, None);
         }
+
         let (path, query) = target.split_at(target.find('?').unwrap_or(target.len()));
         let current = self.path.split('?').next()?;
-        let joined = match path {
-            "" => current.to_owned(),
-            _ if path.starts_with('/') => path.to_owned(),
-            _ => format!("{}/{path}", current.rsplit_once('/')?.0),
+        let joined = if path.is_empty() {
+            current.to_owned()
+        } else if path.starts_with('/') {
+            path.to_owned()
+        } else {
+            format!("{}/{path}", current.rsplit_once('/')?.0)
         };
+
+        // Remove the dot segments, as in section 5.2.4 of RFC 3986.
         let mut segments = Vec::new();
         for segment in joined.split('/').skip(1) {
             match segment {
                 "." => {}
-                ".." => drop(segments.pop()),
+                ".." => {
+                    segments.pop();
+                }
                 _ => segments.push(segment),
             }
         }

@@ -25,7 +25,10 @@ impl Downloads {
         run: Option<&Run>,
         out: &mut Outbox,
     ) -> bool {
-        let (Some(run), true) = (run, self.is_enabled) else { return false };
+        let Some(run) = run else { return false };
+        if !self.is_enabled {
+            return false;
+        }
 
         let held = &mut self.commands;
         match command {

@@ -96,12 +96,15 @@ impl OpeningFolder {
             }
         };
 
+        // A file can name further ones, as a table of contents does.
         loop {
             for path in std::mem::take(&mut self.wanted) {
                 let name = listing.resource(&path).unwrap_or_default();
                 match fetch(&name) {
                     None => self.wanted.push(path),
-                    Some(Ok(text)) => drop(self.files.insert(path.into(), text)),
+                    Some(Ok(text)) => {
+                        self.files.insert(path.into(), text);
+                    }
                     // One chapter mustn't keep the course from opening. Reading it reports this.
                     Some(Err(DownloadError::TooLarge | DownloadError::Status(404))) => {
                         self.unavailable.push(path);
@@ -154,6 +157,7 @@ fn clone_command(listing: &Listing, directory: &str) -> Input {
 
 /// Returns the folder that a run was opened from.
 pub(crate) fn opened_course(cluster: &Cluster) -> Option<&Checkout> {
+    // `DownloadedFolder::clone_into` logs the listing first, and the clone second.
     let command = &cluster.log().get(1)?.command;
     let mut checkouts = cluster.checkouts().iter();
     checkouts.find(|checkout| *command == clone_command(&checkout.listing, &checkout.directory))
@@ -163,10 +167,11 @@ pub(crate) fn opened_course(cluster: &Cluster) -> Option<&Checkout> {
 /// [inferences](Outline::inferences).
 pub(crate) fn class_address(workspace: &Workspace, folder: &str) -> Option<String> {
     let listing = workspace.listing(folder)?;
-    let files = is_pinned_address(&listing.address).then(|| CourseFiles::new(workspace, folder));
-    let inferences = files.and_then(|files| Outline::inferences(&files));
+    if !is_pinned_address(&listing.address) {
+        return Some(listing.address.clone());
+    }
 
-    Some(match inferences {
+    Some(match Outline::inferences(&CourseFiles::new(workspace, folder)) {
         Some(query) => format!("{}?{query}", listing.address),
         None => listing.address.clone(),
     })

@@ -8,10 +8,9 @@ use base::Str;
 use cluster::download::{DownloadError, Downloaded, Fetch, Listing, Resource, digest};
 use cluster::{Command as Input, Entry, read_log, write_log};
 use i18n::t;
-use protocol::Start;
-use scenario::{Fragment, Share, parse_fragment};
+use scenario::Share;
 
-use crate::run::run_file;
+use crate::run::{ParsedLink, run_file};
 use crate::workspace::explain_download;
 
 /// A link whose log lacks some downloads.
@@ -48,17 +47,13 @@ pub(crate) fn without_repositories(share: Share) -> Share {
 }
 
 impl OpeningLink {
-    /// Returns `None` unless `start` is a link that leaves out downloads.
-    pub fn of(start: &Start) -> Option<OpeningLink> {
-        let Start::Share(fragment) = start else { return None };
-        let Ok(Fragment::Share(share)) = parse_fragment(fragment) else { return None };
-
-        // Booting reports what is wrong with a link.
-        let (log, _) = share.run().ok()?;
+    /// Returns `None` unless the link leaves out downloads.
+    pub fn of(link: &ParsedLink) -> Option<OpeningLink> {
+        let ParsedLink { share, log, .. } = link;
         let is_omitted = |entry: &Entry| {
             matches!(entry.command, Input::Download { result: Downloaded::Omitted { .. }, .. })
         };
-        log.iter().any(is_omitted).then(|| OpeningLink { share: *share, log })
+        log.iter().any(is_omitted).then(|| OpeningLink { share: share.clone(), log: log.clone() })
     }
 
     /// Returns the link with its downloads, once they have all arrived. The error is a message for the user.
@@ -69,7 +64,10 @@ impl OpeningLink {
 
         // With its files, the run may be too large for a link.
         let share = Share { log: write_log(&self.log).into(), ..self.share.clone() };
-        share.to_link().map_or_else(|| run_file(&share, "unknown"), Ok).map(Some)
+        match share.to_link() {
+            Some(link) => Ok(Some(link)),
+            None => run_file(&share, "unknown").map(Some),
+        }
     }
 
     /// Puts the downloads that have arrived in the log. Returns whether it has all of them.
@@ -78,28 +76,24 @@ impl OpeningLink {
         for entry in &mut self.log {
             let Input::Download { resource, result } = &mut entry.command else { continue };
             let Downloaded::Omitted { digest: expected, header } = &result else { continue };
-            let text = match Resource::parse(resource) {
+            let fetched = match Resource::parse(resource) {
                 Resource::Listing(_) => pinned_listing(header, fetch),
                 _ => fetch(resource),
             };
 
-            let verified = |text: Str| {
-                if digest(&text) == expected.as_str() {
-                    Ok(text)
-                } else {
-                    Err(DownloadError::Changed)
+            let error = match fetched {
+                None => {
+                    is_complete = false;
+                    continue;
                 }
+                Some(Ok(text)) if digest(&text) == expected.as_str() => {
+                    *result = Downloaded::Bytes(text);
+                    continue;
+                }
+                Some(Ok(_)) => DownloadError::Changed,
+                Some(Err(error)) => error,
             };
-            match text.map(|text| text.and_then(verified)) {
-                Some(Ok(text)) => *result = Downloaded::Bytes(text),
-                Some(Err(error)) => {
-                    return Err(t!(
-                        "download-link-failed",
-                        reason = explain_download(resource, error)
-                    ));
-                }
-                None => is_complete = false,
-            }
+            return Err(t!("download-link-failed", reason = explain_download(resource, error)));
         }
         Ok(is_complete)
     }

@@ -46,7 +46,9 @@ impl Host {
     /// Replaces the run with one in which a step has just opened. The link's question stays.
     fn open_step(&mut self, link: StepLink, wall: f64) {
         let question = self.run.as_mut().and_then(|run| run.question_mut().take());
-        self.out.extend(link.is_rebuilt.then_some(Message::Rebuilding));
+        if link.is_rebuilt {
+            self.out.push(Message::Rebuilding);
+        }
         self.boot(&link.start, wall);
 
         let Some(run) = &mut self.run else { return };

@@ -14,7 +14,8 @@ use crate::terminal::input;
 /// A serialized copy of the command log, and the last known good state.
 #[derive(Default)]
 pub struct CrashRecord {
-    boot: u32,
+    /// The host's count of boots when this record began.
+    boots: u32,
     /// The stored draft of the lesson editor, if it is open.
     draft: Option<base::Str>,
     origin: Option<Origin>,
@@ -22,14 +23,15 @@ pub struct CrashRecord {
     log: String,
     /// Number of entries in `log`. While a link replays, this includes entries that haven't run
     /// yet.
-    written: usize,
+    written_count: usize,
     seen: Option<Seen>,
     /// The current lesson step (1-based) and when it was opened.
     step: Option<(u32, Duration)>,
     progress: Option<LessonProgress>,
+    /// See [`scenario::places`].
     places: Vec<u32>,
     /// Number of log entries that `places` covers.
-    placed: usize,
+    placed_count: usize,
     outcomes: Vec<CommandOutcome>,
     pending_command: String,
     /// The lock, and the other branches and the two futures as of `branches_revision`.
@@ -38,7 +40,7 @@ pub struct CrashRecord {
 }
 
 /// Returns whether a command imports objects from a real cluster.
-fn is_copy(command: &Command) -> bool {
+fn imports_cluster(command: &Command) -> bool {
     matches!(command, Command::Boot { start: Start::File(text) } if !scenario::is_scenario(text))
 }
 
@@ -48,10 +50,10 @@ impl CrashRecord {
         self.pending_command = match (host.run(), input(command)) {
             // A command in a historical view doesn't extend this log, so record it only as a
             // comment.
-            (Some(run), Some(_)) if run.copy_ends().is_some() => format!("# {command:?}\n"),
+            (Some(run), Some(_)) if !run.is_live() => format!("# {command:?}\n"),
             (Some(run), Some(input)) => write_log(&[Entry { at: run.now(), command: input }]),
             // Objects from a real cluster are private, so leave them out of the report.
-            (_, None) if is_copy(command) => "# a copied cluster\n".into(),
+            (_, None) if imports_cluster(command) => "# a copied cluster\n".into(),
             // Another task of the exam, or a class link, can come with its lesson file.
             (Some(run), None) if run.locked_lesson().is_some() => String::new(),
             (_, None) if opens_locked_run(command) => String::new(),
@@ -64,9 +66,10 @@ impl CrashRecord {
     pub fn after(&mut self, host: &Host) {
         self.pending_command.clear();
         let Some(run) = host.run() else { return };
-        if self.boot != host.boots {
-            *self = CrashRecord::of(run, host.boots);
+        if self.boots != host.boots {
+            *self = CrashRecord::new(run, host.boots);
         }
+
         let revision = run.branches_revision();
         if self.branches_revision.replace(revision) != Some(revision) {
             // Recovery may cut the live log, so the other branches share none of it.
@@ -75,17 +78,17 @@ impl CrashRecord {
 
         let cluster = run.live();
         let log = cluster.log();
-        if self.written < log.len() {
-            self.log.push_str(&write_log(&log[self.written..]));
-            self.written = log.len();
+        if self.written_count < log.len() {
+            self.log.push_str(&write_log(&log[self.written_count..]));
+            self.written_count = log.len();
         }
 
-        if self.placed < log.len() && !run.is_fast_forwarding() {
+        if self.placed_count < log.len() && !run.is_fast_forwarding() {
             // Counting positions reads the whole log, so do it only after a command that needs one.
-            if !scenario::places(&log[self.placed..], cluster).is_empty() {
+            if !scenario::places(&log[self.placed_count..], cluster).is_empty() {
                 self.places = scenario::places(log, cluster);
             }
-            self.placed = log.len();
+            self.placed_count = log.len();
         }
         self.outcomes = cluster.outcomes();
 
@@ -102,17 +105,18 @@ impl CrashRecord {
         });
     }
 
-    fn of(run: &Run, boot: u32) -> CrashRecord {
+    /// Starts the record of a run that has just booted, or whose live branch has changed.
+    fn new(run: &Run, boots: u32) -> CrashRecord {
         let mut log: Vec<Entry> = run.live().log().to_vec();
-        if run.copy_ends().is_none() {
+        if run.is_live() {
             log.extend(run.replay().iter().cloned());
         }
         CrashRecord {
-            boot,
+            boots,
             origin: Some(run.origin().clone()),
             seed: run.seed().to_string(),
             log: write_log(&log),
-            written: log.len(),
+            written_count: log.len(),
             places: run.opening_link().map(|share| share.places.clone()).unwrap_or_default(),
             ..CrashRecord::default()
         }

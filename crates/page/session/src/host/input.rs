@@ -73,6 +73,7 @@ impl Host {
         let Some(run) = &mut self.run else { return };
         let last_action = run.actions().last().map(|action| action.number);
 
+        // Any of these commands can log an input or share the run, and a replay must agree with it.
         run.finish_instant();
         match command {
             Command::Share { from_start } => self.share(from_start),

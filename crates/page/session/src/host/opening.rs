@@ -18,7 +18,7 @@ use crate::activity::scene::{self, ScenePlayer};
 use crate::activity::{NextRun, lesson};
 use crate::browser::Browser;
 use crate::downloads::ReadyRun;
-use crate::run::{Attachments, Run, StartError};
+use crate::run::{Attachments, ParsedLink, Run, StartError};
 use crate::storage::{Storage, lock};
 use crate::timeline::Timeline;
 
@@ -55,10 +55,11 @@ impl Host {
 
     /// Boots a cluster, after downloading what its link leaves out.
     fn open_start(&mut self, start: &Start, wall: f64) {
-        if self.downloads.begin_start(start, &mut self.out) {
+        let link = ParsedLink::of(start);
+        if self.downloads.begin_start(start, link.as_ref(), &mut self.out) {
             self.boot_downloaded(wall);
         } else {
-            self.boot(start, wall);
+            self.try_boot(start, link, wall);
         }
     }
 
@@ -82,11 +83,8 @@ impl Host {
             Ok(Some(ReadyRun::Assignment(start))) => return self.boot(&start, wall),
             Ok(Some(ReadyRun::Link(link))) => self.boot(&Start::Share(link), wall),
             Ok(Some(ReadyRun::Folder(folder))) => {
-                let boots_before = self.boots;
-                self.boot(&folder.start(), wall);
-
                 // A refused start keeps the current run, which must not get the folder's files.
-                if self.boots == boots_before {
+                if !self.try_boot(&folder.start(), None, wall) {
                     return;
                 }
                 let Some(run) = &mut self.run else { return };
@@ -108,13 +106,19 @@ impl Host {
 
     /// Starts the run that `start` describes, or tells the page why it can't.
     pub(super) fn boot(&mut self, start: &Start, wall: f64) {
-        let (next, mut attachments) = match self.create_run(start.clone()) {
+        self.try_boot(start, None, wall);
+    }
+
+    /// Like [`Host::boot`], but returns whether a run has booted. `link` is the link of `start`, if the
+    /// caller has parsed it already.
+    fn try_boot(&mut self, start: &Start, link: Option<ParsedLink>, wall: f64) -> bool {
+        let (next, mut attachments) = match self.create_run(start, link) {
             Ok(created) => created,
             Err(reason) => {
                 self.out.refuse(reason);
                 // Keep the current cluster if there is one.
                 if self.run.is_some() {
-                    return;
+                    return false;
                 }
                 (Run::default_cluster().into(), Attachments::default())
             }
@@ -129,26 +133,40 @@ impl Host {
         self.state.expects_files = self.has_stored_files && matches!(start, Start::Share(_));
         self.out.extend(carried.and_then(|carried| self.state.workspace.take_over(carried)));
         self.out.extend(self.state.workspace.open_attached(attachments));
+        true
     }
 
     /// Returns the run that `start` describes, and the attachments that belong to other owners.
-    fn create_run(&mut self, mut start: Start) -> Result<(NextRun, Attachments), StartError> {
+    fn create_run(
+        &mut self,
+        requested: &Start,
+        mut link: Option<ParsedLink>,
+    ) -> Result<(NextRun, Attachments), StartError> {
+        let mut start = requested.clone();
         let mut attachments = Attachments::take_from(&mut start)?;
         if let Some(open) = self.run.as_ref().filter(|run| run.last_lesson().is_some()) {
             lock::restore(&mut start, open);
         }
-        let expected = self.expected.take();
+        if start != *requested {
+            link = None;
+        }
+
+        let mut preloaded = self.expected.take();
         if let Some(next) = self.lecture.open(&start) {
             return Ok((next?, Attachments { annotations: None, ..attachments }));
         }
 
-        let mut next = NextRun::from(match (&start, expected) {
-            (Start::Student { lesson, name }, _) => {
+        // The preloaded cluster may be past the fork of two futures.
+        if attachments.futures.is_some() {
+            preloaded = None;
+        }
+        let mut next = NextRun::from(match (&start, link, preloaded) {
+            (Start::Student { lesson, name }, ..) => {
                 Run::for_student(self.downloads.assignment(lesson, &mut self.out), lesson, name)?
             }
-            // The preloaded cluster may be past the fork of two futures.
-            (_, Some(preloaded)) if attachments.futures.is_none() => preloaded.reuse_for(&start)?,
-            _ => Run::new(&start)?,
+            (_, Some(link), preloaded) => Run::from_link(link, preloaded)?,
+            (_, None, Some(preloaded)) => preloaded.reuse_for(&start)?,
+            (_, None, None) => Run::new(&start)?,
         });
 
         // A class link of an early release can have the teacher's commands.
@@ -194,7 +212,9 @@ impl Host {
             scene: self.state.scene.as_ref().map(ScenePlayer::address),
         });
         self.out.notices(run.take_opening_notice());
-        self.out.extend(has_closed_draft.then_some(Message::Author(AuthorMessage::Draft(None))));
+        if has_closed_draft {
+            self.out.push(Message::Author(AuthorMessage::Draft(None)));
+        }
         self.out.push(lesson::state_message(&run));
         self.out.push(Message::Files(FileMessage::Load(self.boots)));
         self.out.push(Message::Time(TimeMessage::Annotated(self.boots, annotations)));
@@ -249,7 +269,9 @@ impl Host {
         });
 
         // An answer's branch is offered only once the replay without it has finished too.
-        if let Some(run) = self.run.as_ref().filter(|run| !run.is_fast_forwarding()) {
+        if let Some(run) = &self.run
+            && !run.is_fast_forwarding()
+        {
             self.view.send_question(run, &mut self.out);
         }
     }

@@ -80,11 +80,13 @@ impl Host {
             return if is_preloading { Next::Now } else { Next::Never };
         }
 
-        // That work reads the clock itself, if there is any.
-        let is_seeking = self.with_timeline(0.0, |timeline| timeline.advance_pending_work(clock));
-        let (Some(run), false) = (&self.run, self.state.timeline.is_replaying_lead_in()) else {
+        let is_seeking =
+            self.with_timeline(clock(), |timeline| timeline.advance_pending_work(clock));
+        if self.state.timeline.is_replaying_lead_in() {
             return Next::Now;
-        };
+        }
+
+        let Some(run) = &self.run else { return Next::Never };
         // Two futures share one clock, so the faster one waits.
         let is_seeking = is_seeking || self.state.timeline.is_other_side_behind(run);
 
@@ -109,19 +111,25 @@ impl Host {
             terminals.context(run, workspace, requests, &mut self.out).route_output();
             run.take_checkpoint();
         }
+
         let is_forecasting = lesson.advance_forecast(run, self.boots, &mut self.out);
         let wall = clock();
         self.send_updates(wall, due.is_some(), clock);
 
         let awaits_frame = self.out.is_frame_requested() || self.view.is_frame_in_flight();
         let is_scanning = self.run.as_ref().is_some_and(|run| run.views().has_pending_problems());
-        match due {
-            _ if is_behind || is_seeking => Next::Now,
-            _ if is_forecasting => Next::In(PAUSE_MS as i32),
-            Some(_) => Next::In(self.idle_ms(wall)),
-            None if awaits_frame => Next::In(PAUSE_MS as i32),
-            None if is_scanning && self.view.has_diagrams() => Next::In(REFRESH_MS as i32),
-            None => Next::Never,
+        if is_behind || is_seeking {
+            Next::Now
+        } else if is_forecasting {
+            Next::In(PAUSE_MS as i32)
+        } else if due.is_some() {
+            Next::In(self.idle_ms(wall))
+        } else if awaits_frame {
+            Next::In(PAUSE_MS as i32)
+        } else if is_scanning && self.view.has_diagrams() {
+            Next::In(REFRESH_MS as i32)
+        } else {
+            Next::Never
         }
     }
 
@@ -191,7 +199,11 @@ impl Host {
     }
 
     fn send_frame(&mut self, wall: f64) {
-        let (Some(run), false) = (&mut self.run, self.view.is_frame_in_flight()) else { return };
+        let Some(run) = &mut self.run else { return };
+        if self.view.is_frame_in_flight() {
+            return;
+        }
+
         let was_requested = self.out.is_frame_requested();
         let proof =
             self.state.scene.as_ref().map_or(Proof::Trial, |player| player.proof_of_repairs(run));

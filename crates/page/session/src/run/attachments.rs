@@ -63,7 +63,9 @@ impl Attachments {
             run.restore_branches(branches);
         }
         // The run's link may have an answer of its own.
-        if let (None, Some(answer)) = (&run.question, self.answer.take()) {
+        if let Some(answer) = self.answer.take()
+            && run.question.is_none()
+        {
             run.question = Some(QuestionThread::from_saved(answer, run));
         }
 

@@ -62,7 +62,7 @@ impl Run {
         self.send_branches(out);
     }
 
-    /// Lends the second cluster to `work`, together with the rest of the run.
+    /// Calls `work` with the second cluster and the rest of the run, so that it can change both.
     fn with_beside<T>(&mut self, work: impl FnOnce(&mut Beside, &mut Run) -> T) -> T {
         let mut beside = std::mem::take(&mut self.beside);
         let result = work(&mut beside, self);
@@ -97,21 +97,21 @@ impl Run {
     pub fn advance_comparison_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
         self.with_beside(|beside, run| {
             let Beside::Branch(comparison) = beside else { return true };
-            let is_there =
+            let is_finished =
                 comparison.seek.as_mut().is_none_or(|seek| seek.advance(&run.feed, clock));
-            if is_there {
+            if is_finished {
                 comparison.finish_seek(run);
             }
-            is_there
+            is_finished
         })
     }
 
     /// Sends the differences from the compared branch, if they have changed.
     pub fn send_differences(&mut self, out: &mut Outbox) {
-        if let Some(found) =
+        if let Some(differences) =
             self.with_beside(|beside, run| beside.comparison_mut()?.take_update(run))
         {
-            out.push(Message::Time(TimeMessage::Compared(Some(Box::new(found)))));
+            out.push(Message::Time(TimeMessage::Compared(Some(Box::new(differences)))));
         }
     }
 
@@ -157,7 +157,9 @@ impl Run {
 
     /// Counts the live cluster's new requests, if it's one of two futures.
     pub(super) fn count_requests(&mut self) {
-        if let (None, Some(futures)) = (&self.suspended, self.beside.futures_mut()) {
+        if self.is_live()
+            && let Some(futures) = self.beside.futures_mut()
+        {
             futures.count_requests(&self.cluster);
         }
     }
@@ -182,12 +184,10 @@ impl Run {
     /// Runs the command of a handle on the other side. Both sides get it, but its output comes from
     /// the side that has the handle's object. Returns false for any other input.
     pub fn run_for_other_side(&mut self, command: &Command, out: &mut Outbox) -> bool {
-        let is_using_other = self.futures_mut().is_some_and(Futures::take_is_using_other);
-        let (Command::Terminal(TerminalCommand::Run { id, line }), true) =
-            (command, is_using_other)
-        else {
+        if !self.futures_mut().is_some_and(Futures::take_is_using_other) {
             return false;
-        };
+        }
+        let Command::Terminal(TerminalCommand::Run { id, line }) = command else { return false };
 
         self.finish_instant();
         if let Some(futures) = self.beside.futures_mut() {

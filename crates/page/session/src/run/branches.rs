@@ -116,9 +116,9 @@ impl Run {
         &mut self.past
     }
 
-    /// Takes a checkpoint as if the run had opened.
+    /// Like [`Run::take_checkpoint`], but as if the run had already opened.
     #[cfg(test)]
-    pub fn keep_every_checkpoint(&mut self) {
+    pub fn take_checkpoint_as_if_open(&mut self) {
         self.past.keep(&self.cluster);
     }
 
@@ -203,19 +203,22 @@ impl Run {
     }
 
     /// Returns the latest state of a branch's cluster, unless the branch is unloaded.
-    pub fn newest(&self, of: BranchId) -> Option<&Cluster> {
-        if of == self.past.live() { Some(self.live()) } else { self.past.branch(of)?.left() }
+    pub fn newest(&self, id: BranchId) -> Option<&Cluster> {
+        if id == self.past.live() { Some(self.live()) } else { self.past.branch(id)?.left() }
     }
 
     /// Returns the time at which two branches diverged.
     pub fn parted(&self, branch_id: BranchId, other: BranchId) -> Instant {
-        let from = |id| self.past.branch(BranchId(id))?.from().map(|(of, at)| (of.0, micros(at)));
-        instant(protocol::parted(from, branch_id.0, other.0))
+        let fork_of = |id| {
+            let (parent, at) = self.past.branch(BranchId(id))?.from()?;
+            Some((parent.0, micros(at)))
+        };
+        instant(protocol::parted(fork_of, branch_id.0, other.0))
     }
 
     /// Returns the state of a branch.
-    pub(super) fn branch_state(&self, of: BranchId) -> Option<&BranchState> {
-        if of == self.past.live() { Some(&self.branch_state) } else { self.others.get(&of) }
+    pub(super) fn branch_state(&self, id: BranchId) -> Option<&BranchState> {
+        if id == self.past.live() { Some(&self.branch_state) } else { self.others.get(&id) }
     }
 
     /// Takes a checkpoint of the live cluster if one is due.
@@ -228,19 +231,22 @@ impl Run {
         }
     }
 
-    /// Displays `then`, a copy of the cluster at an earlier time. As time advances, the copy
-    /// replays the log entries in `left` up to `end`.
-    pub fn show(&mut self, then: Cluster, left: VecDeque<Entry>, end: Instant) {
-        let cluster = std::mem::replace(&mut self.cluster, then);
+    /// Displays a copy of the cluster at an earlier time. As time advances, the copy replays the log
+    /// entries in `pending` up to `end`.
+    pub fn show_copy(&mut self, copy: Cluster, pending: VecDeque<Entry>, end: Instant) {
+        let cluster = std::mem::replace(&mut self.cluster, copy);
         let copy_feed = self.feed.of_copy();
         let feed = std::mem::replace(&mut self.feed, copy_feed);
+
+        // If an earlier copy was displayed, the live cluster is suspended already.
         let suspended = match self.suspended.take() {
             Some(suspended) => SuspendedCluster { end, ..*suspended },
             None => SuspendedCluster { cluster, memory: self.views.memory(), feed, end },
         };
         let memory = suspended.memory.clone();
         self.suspended = Some(Box::new(suspended));
-        self.replay = left;
+
+        self.replay = pending;
         self.cluster.take_printed();
         self.reset_views(memory);
         self.drain();
@@ -254,15 +260,16 @@ impl Run {
         while self.step_before(next) {}
         self.cluster.run_until(next);
         self.drain();
-        let there = next == until;
-        if there {
+
+        let has_arrived = next == until;
+        if has_arrived {
             self.views.discard_pending();
         }
-        there
+        has_arrived
     }
 
     /// Displays the live cluster again.
-    pub fn back(&mut self) {
+    pub fn show_live(&mut self) {
         let Some(suspended) = self.suspended.take() else { return };
         let SuspendedCluster { cluster, memory, feed, .. } = *suspended;
         self.cluster = cluster;
@@ -271,23 +278,26 @@ impl Run {
         self.reset_views(memory);
     }
 
-    /// Starts a new live branch from the displayed point in the history of branch `of`.
-    pub fn fork(&mut self, of: BranchId, name: &str) {
+    /// Starts a new live branch from the displayed point in the history of `parent`.
+    pub fn fork(&mut self, parent: BranchId, name: &str) {
         let Some(suspended) = self.suspended.take() else { return };
         self.end_early_commands();
 
         let branch_state = self
-            .branch_state(of)
+            .branch_state(parent)
             .map(|branch_state| branch_state.until(&self.cluster))
             .unwrap_or_default();
-        let left = self.past.live();
-        self.past.fork(&suspended.cluster, of, &self.cluster, name);
+        let previous = self.past.live();
+        self.past.fork(&suspended.cluster, parent, &self.cluster, name);
         let before = std::mem::replace(&mut self.branch_state, branch_state);
-        self.others
-            .insert(left, BranchState { memory: suspended.memory, feed: suspended.feed, ..before });
+        self.others.insert(
+            previous,
+            BranchState { memory: suspended.memory, feed: suspended.feed, ..before },
+        );
         self.replay.clear();
+
         // Commands that were already running at the fork keep running.
-        self.note_branch_change(if of == left { self.cluster.sessions() } else { 0 });
+        self.note_branch_change(if parent == previous { self.cluster.sessions() } else { 0 });
     }
 
     /// Gives the displayed cluster's next commands the current behavior. In the past, they would
@@ -332,8 +342,8 @@ impl Run {
     /// Makes branch `to` live, resuming where it was suspended. Returns false if it doesn't exist or
     /// is already live.
     pub fn switch(&mut self, to: BranchId) -> bool {
-        self.back();
-        let left = self.past.live();
+        self.show_live();
+        let previous = self.past.live();
         let Some(cluster) = self.past.switch(&self.cluster, to) else { return false };
         self.cluster = cluster;
 
@@ -342,7 +352,8 @@ impl Run {
         let memory = self.views.memory();
         let before = std::mem::replace(&mut self.branch_state, branch_state);
         let feed = std::mem::replace(&mut self.feed, self.branch_state.feed.clone());
-        self.others.insert(left, BranchState { memory, feed, ..before });
+        self.others.insert(previous, BranchState { memory, feed, ..before });
+
         self.reset_views(self.branch_state.memory.clone());
         self.views.discard_pending();
         self.note_branch_change(0);
@@ -361,17 +372,17 @@ impl Run {
         self.past.seek(self.live(), self.past.live(), at - Duration::micros(1))
     }
 
-    /// Returns the cluster immediately before command `number`. `then` is the result of
+    /// Returns the cluster immediately before command `number`. `cluster` is the result of
     /// [`Run::seek_before`].
-    pub fn just_before(&self, number: u32, mut then: Cluster) -> Cluster {
-        let done = &self.live().log()[..number as usize];
-        let [before @ .., _] = done else { return then };
-        let mut left: VecDeque<Entry> = before[then.log().len()..].iter().cloned().collect();
+    pub fn just_before(&self, number: u32, mut cluster: Cluster) -> Cluster {
+        let [earlier @ .., _] = &self.live().log()[..number as usize] else { return cluster };
+        let mut pending: VecDeque<Entry> = earlier[cluster.log().len()..].iter().cloned().collect();
+
         // Only commands with the same timestamp can remain. If there are none, the clock stays
         // before the command.
-        let until = left.back().map_or(then.now(), |entry| entry.at);
-        while history::step(&mut then, &mut left, until) {}
-        then
+        let until = pending.back().map_or(cluster.now(), |entry| entry.at);
+        while history::step(&mut cluster, &mut pending, until) {}
+        cluster
     }
 
     /// Brings the live branch's actions up to date with its cluster. Returns whether they changed.

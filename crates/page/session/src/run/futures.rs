@@ -170,11 +170,11 @@ impl Futures {
         run.mark_improvised();
 
         if position == self.own_position {
-            self.own_side.has_change ^= true;
+            self.own_side.has_change = !self.own_side.has_change;
             self.replay_own_side(run);
             return true;
         }
-        self.other_side.has_change ^= true;
+        self.other_side.has_change = !self.other_side.has_change;
         self.restart_other_side(run, out);
         false
     }
@@ -200,7 +200,7 @@ impl Futures {
         let previous = run.past.live();
         let name = self.branch_name(&self.own_side).unwrap_or_default();
 
-        run.show(self.fork.clone(), VecDeque::new(), self.fork.now());
+        run.show_copy(self.fork.clone(), VecDeque::new(), self.fork.now());
         run.fork(self.parent, &name);
         // A switch can bring an earlier replay back, so that needs no branch.
         if previous != self.parent {
@@ -239,7 +239,7 @@ impl Futures {
             }
             self.restart_other_side(run, out);
         }
-        let is_there = self.run_other_side(now, clock);
+        let has_caught_up = self.run_other_side(now, clock);
 
         let mut unused = History::default();
         let state = run.others.get_mut(&self.other.branch);
@@ -247,15 +247,17 @@ impl Futures {
         if self.is_replaying || run.is_fast_forwarding() {
             self.other.views.discard_pending();
         }
-        self.is_replaying &= !is_there;
+        if has_caught_up {
+            self.is_replaying = false;
+        }
         self.send_other_output(run, out);
     }
 
     /// Runs the other side for one time slice. Returns true once it has reached `until`.
     fn run_other_side(&mut self, until: Instant, clock: &dyn Fn() -> f64) -> bool {
-        let SecondCluster { cluster, left, .. } = &mut self.other;
+        let SecondCluster { cluster, pending, .. } = &mut self.other;
         let is_behind = step_for_slice(clock(), SLICE_MS, clock, &mut || {
-            let has_stepped = history::skip(cluster, left, until);
+            let has_stepped = history::skip(cluster, pending, until);
             if has_stepped {
                 self.other_side.requests.note(cluster);
             }

@@ -9,7 +9,7 @@ use protocol::{
     AuthorCommand, Command, DraftSource, FileCommand, HelpUsed, LessonState, TutorialCommand,
 };
 use scenario::{
-    CheckContext, LessonProgress, LessonSession, Origin, Rehearsal, Scenario, SkipRecord,
+    CheckContext, LessonProgress, LessonSession, Origin, Rehearsal, Scenario, SkipRecord, catalog,
 };
 
 use super::Run;
@@ -60,13 +60,13 @@ impl Run {
         let new = Scenario::parse(text).ok()?;
         let session = self.branch_state.session.as_mut()?;
         let old = session.scenario();
-        let starts = |lesson: &Scenario| {
-            let Scenario { cluster, seed, images, outside, manifests, files, timeline, .. } =
-                lesson.clone();
-            (cluster, seed, images, outside, manifests, files, timeline)
-        };
-        (old.name == new.name && starts(old) == starts(&new)).then_some(())?;
-        session.revise(Rc::new(new)).then(|| self.origin = Origin::File(text.into()))
+        if old.name != new.name || !starts_same_cluster(old, &new) || !session.revise(Rc::new(new))
+        {
+            return None;
+        }
+
+        self.origin = Origin::File(text.into());
+        Some(())
     }
 
     /// Returns what a lesson's or a task's checks are evaluated against.
@@ -74,26 +74,32 @@ impl Run {
         CheckContext { cluster: &self.cluster, history: &self.branch_state.history }
     }
 
-    /// Evaluates the lesson, and returns its state and when to evaluate it next. With `of`, returns
-    /// that branch's snapshot at the displayed time instead.
-    pub fn lesson_state(&mut self, of: Option<BranchId>) -> Option<(LessonState, Option<Instant>)> {
+    /// Evaluates the lesson, and returns its state and when to evaluate it next. With a `past_branch`,
+    /// returns that branch's snapshot at the displayed time instead.
+    pub fn lesson_state(
+        &mut self,
+        past_branch: Option<BranchId>,
+    ) -> Option<(LessonState, Option<Instant>)> {
         let now = self.cluster.now();
-        if let Some(of) = of {
-            return Some((self.branch_state(of)?.lesson(now)?.state(now), None));
+        if let Some(branch) = past_branch {
+            return Some((self.branch_state(branch)?.lesson(now)?.state(now), None));
         }
+
         let is_replaying = self.is_fast_forwarding();
         let session = self.branch_state.session.as_mut()?;
-        let world = CheckContext { cluster: &self.cluster, history: &self.branch_state.history };
+        let context = CheckContext { cluster: &self.cluster, history: &self.branch_state.history };
+
         // An exam task is judged by its final state, not by one that the replay passes through.
-        if !(is_replaying
-            && scenario::catalog::task_names().any(|name| session.scenario().name == name))
-        {
-            session.look(&world);
+        let is_replayed_exam =
+            is_replaying && catalog::task_names().any(|name| session.scenario().name == name);
+        if !is_replayed_exam {
+            session.look(&context);
         }
-        let aims = goal_markers::of(&session.lacks(&world));
-        let taken =
-            self.branch_state.actions.iter().filter(|action| action.at >= session.begun()).count();
-        let effort = (taken as u32, session.shortest().min(taken) as u32);
+
+        let aims = goal_markers::of(&session.lacks(&context));
+        let actions = self.branch_state.actions.iter();
+        let action_count = actions.filter(|action| action.at >= session.begun()).count();
+        let effort = (action_count as u32, session.shortest().min(action_count) as u32);
         Some((LessonState { aims, effort, ..session.state(now) }, session.next_look(now)))
     }
 
@@ -190,8 +196,9 @@ impl Run {
 
     /// Restores that progress. Called when the replay reaches the opening time.
     pub(crate) fn restore_progress(&mut self) {
-        let progress = self.opening.progress.take();
-        if let Some((session, progress)) = self.branch_state.session.as_mut().zip(progress) {
+        if let Some(progress) = self.opening.progress.take()
+            && let Some(session) = &mut self.branch_state.session
+        {
             session.resume(&progress);
         }
     }
@@ -236,4 +243,14 @@ impl Run {
             None
         }
     }
+}
+
+fn starts_same_cluster(old: &Scenario, new: &Scenario) -> bool {
+    old.cluster == new.cluster
+        && old.seed == new.seed
+        && old.images == new.images
+        && old.outside == new.outside
+        && old.manifests == new.manifests
+        && old.files == new.files
+        && old.timeline == new.timeline
 }

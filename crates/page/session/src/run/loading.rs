@@ -16,7 +16,7 @@ pub(super) struct LoadingBranch {
 
 impl LoadingBranch {
     pub fn new(id: BranchId, share: &Share) -> Result<LoadingBranch, StartError> {
-        let mut replay = Run::long_share(share)?;
+        let mut replay = Run::from_long_share(share)?;
         if share.step.is_none() {
             replay.branch_state.session = None;
         }

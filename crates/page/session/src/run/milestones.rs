@@ -24,13 +24,13 @@ pub(super) fn branches(run: &Run) -> Message {
                 "" => t!("branch-name-original").into(),
                 name => name.into(),
             },
-            from: branch.from().map(|(of, at)| (of.0, micros(at))),
+            from: branch.from().map(|(parent, at)| (parent.0, micros(at))),
             end: micros(run.end_of(id)?),
             milestones: milestones(run, id)?,
         })
     });
 
-    let undone = run.undone.last().and_then(|left| run.branch_state(*left));
+    let undone = run.undone.last().and_then(|id| run.branch_state(*id));
     let undo = [last_action(&run.branch_state), undone.and_then(last_action)];
     let runs = run.past.live().0;
     Message::Time(TimeMessage::Branches { runs, all: branches.collect(), undo })
@@ -42,17 +42,20 @@ fn last_action(branch_state: &BranchState) -> Option<String> {
 }
 
 /// Returns a branch's timeline markers, oldest first.
-fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
-    let branch_state = run.branch_state(of)?;
+fn milestones(run: &Run, id: BranchId) -> Option<Vec<Milestone>> {
+    let branch_state = run.branch_state(id)?;
     let actions = branch_state.actions.iter().map(|action| action.milestone());
-    let actions = actions.map(|long| Milestone { text: short(&long.text), ..long });
-    let planned = run.newest(of).unwrap_or(run.live()).config().timeline.iter();
+    let actions = actions.map(|milestone| Milestone { text: short(&milestone.text), ..milestone });
+
+    // An unloaded branch has no cluster, but all branches have the same scenario.
+    let planned = run.newest(id).unwrap_or(run.live()).config().timeline.iter();
     let faults =
         planned.filter(|entry| matches!(entry.command, Input::Fault(_))).map(|entry| Milestone {
             at: micros(entry.at),
             text: short(&describe(&entry.command)),
             sort: Sort::Fault,
         });
+
     let mut all: Vec<Milestone> = actions.chain(faults).chain(steps(branch_state)).collect();
     base::sort::by_key(&mut all, |milestone| milestone.at);
     all.drain(..all.len().saturating_sub(MILESTONES_MAX));
@@ -61,10 +64,12 @@ fn milestones(run: &Run, of: BranchId) -> Option<Vec<Milestone>> {
 
 /// Returns a marker for the start of each lesson step.
 fn steps(branch_state: &BranchState) -> impl Iterator<Item = Milestone> {
-    let mut last = None;
+    let mut last_step = None;
     branch_state.lessons.iter().filter_map(move |(_, session)| {
-        let new = last.replace(session.at()) != Some(session.at());
+        if last_step.replace(session.at()) == Some(session.at()) {
+            return None;
+        }
         let text = t!("milestone-lesson-step", number = session.at() + 1);
-        new.then(|| Milestone { at: micros(session.opened()), text, sort: Sort::Step })
+        Some(Milestone { at: micros(session.opened()), text, sort: Sort::Step })
     })
 }

@@ -109,8 +109,7 @@ impl Run {
 
     /// Returns whether the run is still fast-forwarding or replaying to its opening time.
     pub fn is_fast_forwarding(&self) -> bool {
-        let left = self.cluster.now() < self.fast_forward_to || !self.replay.is_empty();
-        self.suspended.is_none() && left
+        self.is_live() && (self.cluster.now() < self.fast_forward_to || !self.replay.is_empty())
     }
 
     /// Finishes the initial replay. For a link, returns the messages that list its author's actions
@@ -124,15 +123,22 @@ impl Run {
         }
         self.update_actions();
 
-        let (Some(replayer), true) = (replayer, self.opening.reports_replay) else {
-            return Vec::new();
-        };
+        match replayer {
+            Some(replayer) if self.opening.reports_replay => self.replay_report(replayer),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Compares a finished replay with the recorded run.
+    fn replay_report(&self, replayer: Replayer) -> Vec<Message> {
         let verification = replayer.verify(&self.cluster);
         let differences: Vec<String> = verification
             .differences
             .iter()
             .map(|difference| difference.describe_unnumbered(actions::describe))
             .collect();
+
+        // Another trace alone is no difference that the user could see, so the result is unknown.
         let same = if differences.is_empty() {
             verification.same_trace.filter(|same| *same)
         } else {
@@ -195,16 +201,12 @@ impl Run {
             return Some(Progress { text, done: loading.progress(), is_opening: false });
         }
 
-        let (from, now, to) = (self.begun, self.cluster.now(), self.fast_forward_to);
-        let is_slow =
-            self.is_large() || to - from > LONG_RUN || self.opening_ms() > SLOW_OPENING_MS;
+        let is_long = self.fast_forward_to - self.begun > LONG_RUN;
+        let is_slow = self.is_large() || is_long || self.opening_ms() > SLOW_OPENING_MS;
         if self.is_fast_forwarding() && is_slow {
             let text = t!("progress-fast-forwarding").into();
-            return Some(Progress {
-                text,
-                done: history::progress(from, now, to),
-                is_opening: true,
-            });
+            let done = history::progress(self.begun, self.cluster.now(), self.fast_forward_to);
+            return Some(Progress { text, done, is_opening: true });
         }
 
         if !self.is_live() {

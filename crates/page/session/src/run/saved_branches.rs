@@ -7,7 +7,7 @@ use protocol::Micros;
 use scenario::{LessonProgress, Origin, Share};
 use serde::{Deserialize, Serialize};
 
-use super::{BranchState, LoadingBranch, Run, StartError};
+use super::{BranchState, LoadingBranch, Run, StartError, finish_instant};
 use crate::observe::actions::UserAction;
 use crate::observe::feed::{instant, micros};
 use crate::outbox::Outbox;
@@ -195,9 +195,8 @@ impl SavedBranches {
 
 impl BranchLog {
     fn of(cluster: &Cluster, state: &BranchState) -> BranchLog {
-        // A replay runs all events of its last instant, but a time slice can end between them.
         let mut cluster = cluster.clone();
-        cluster.run_until(cluster.now());
+        finish_instant(&mut cluster);
 
         let session = state.session.as_ref().or_else(|| state.lesson(cluster.now()));
         BranchLog {

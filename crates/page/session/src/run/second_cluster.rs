@@ -17,7 +17,7 @@ pub(super) struct SecondCluster {
     pub branch: BranchId,
     pub cluster: Cluster,
     /// The log entries that it hasn't run yet.
-    pub left: VecDeque<Entry>,
+    pub pending: VecDeque<Entry>,
     pub feed: Feed,
     pub views: Views,
     decisions: Decisions,
@@ -34,7 +34,7 @@ impl SecondCluster {
         let mut second = SecondCluster {
             branch,
             cluster,
-            left: VecDeque::new(),
+            pending: VecDeque::new(),
             feed: feed.of_copy(),
             views: Views::default(),
             decisions: Decisions::default(),
@@ -53,7 +53,7 @@ impl SecondCluster {
 
     /// Makes the cluster continue with the entries of `log` that it doesn't have yet.
     pub fn follow_log(&mut self, log: &[Entry]) {
-        self.left = log[self.cluster.log().len()..].iter().cloned().collect();
+        self.pending = log[self.cluster.log().len()..].iter().cloned().collect();
     }
 
     /// Forwards pending changes to the diagram and to `history`.

@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::Moment;
 use scenario::{LessonSession, Report, Share};
 
-use super::{QuestionThread, Run, StartError};
+use super::{QuestionThread, Run, StartError, finish_instant};
 use crate::observe::feed::micros;
 
 impl Run {
@@ -53,11 +53,10 @@ impl Run {
             return (**share).clone();
         }
 
-        // A replay runs all events of its last instant, but a time slice can end between them.
+        // Copy the cluster only if it has events left at this instant.
         let mut cluster = Cow::Borrowed(self.live());
-        let now = cluster.now();
-        if cluster.next_event().is_some_and(|next| next <= now) {
-            cluster.to_mut().run_until(now);
+        if cluster.next_event().is_some_and(|next| next <= cluster.now()) {
+            finish_instant(cluster.to_mut());
         }
 
         let mut share = self.share_at(&cluster);
@@ -65,7 +64,8 @@ impl Run {
             let log: Vec<Entry> = cluster.log().iter().chain(&self.replay).cloned().collect();
             share.log = cluster::write_log(&log).into();
             share.outcomes.clear();
-            (share.moment, share.trace) = (Some(self.fast_forward_to - Instant::START), None);
+            share.moment = Some(self.fast_forward_to - Instant::START);
+            share.trace = None;
         }
 
         let question = self.question.as_ref().and_then(|thread| thread.unanswered(cluster.log()));

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use base::{BTreeMap, Duration, Instant, Str};
-use cluster::{Releases, read_log};
+use cluster::{Entry, Releases, read_log};
 use grading::{Assignment, Unavailable};
 use history::RunHistory;
 use i18n::t;
@@ -28,6 +28,24 @@ const FIRST_BRANCH_NAME: &str = "";
 /// A message that explains why a run can't start.
 pub type StartError = String;
 
+/// A link whose log has been parsed.
+pub(crate) struct ParsedLink {
+    pub share: Share,
+    pub log: Vec<Entry>,
+    /// The time at which the run ends.
+    end: Instant,
+}
+
+impl ParsedLink {
+    /// Returns `None` unless `start` is a valid link to a run. Booting reports what is wrong with one.
+    pub fn of(start: &Start) -> Option<ParsedLink> {
+        let Start::Share(fragment) = start else { return None };
+        let Ok(Fragment::Share(share)) = parse_fragment(fragment) else { return None };
+        let (log, end) = share.run().ok()?;
+        Some(ParsedLink { share: *share, log, end })
+    }
+}
+
 impl Run {
     /// Creates the run that `start` describes. Of a scene file, this opens only the cluster.
     pub fn new(start: &Start) -> Result<Run, StartError> {
@@ -50,7 +68,7 @@ impl Run {
             Start::Share(fragment) => match parse_fragment(fragment) {
                 Ok(Fragment::Nothing) => Ok(Run::default_cluster()),
                 Ok(Fragment::Lesson { address, step }) => Run::from_lesson(&address, step),
-                Ok(Fragment::Share(share)) => Run::share(&share),
+                Ok(Fragment::Share(share)) => Run::from_share(&share),
                 Err(error) => Err(t!("open-link-error", error)),
             },
         }
@@ -62,7 +80,9 @@ impl Run {
         match start {
             Start::Default => Ok(self),
             Start::Share(fragment) => match parse_fragment(fragment) {
-                Ok(Fragment::Share(share)) => Run::share_within(&share, Share::RUN_MAX, Some(self)),
+                Ok(Fragment::Share(share)) => {
+                    Run::from_share_within(&share, Share::RUN_MAX, Some(self))
+                }
                 _ => Run::new(start),
             },
             _ => Run::new(start),
@@ -94,7 +114,7 @@ impl Run {
 
         let link = ClassLink { locks: Locks::default(), lesson: lesson.into() };
         match assignment.start(link.part(), name)? {
-            Some(start) => Run::share(&start),
+            Some(start) => Run::from_share(&start),
             None => Ok(Run::default_cluster()),
         }
     }
@@ -148,7 +168,7 @@ impl Run {
             t!("open-file-incomplete")
         })?;
 
-        let mut run = Run::long_share(&report.to_share())?;
+        let mut run = Run::from_long_share(&report.to_share())?;
         if has_crashed {
             run.opening.reports_replay = false;
             run.opening.pauses = true;
@@ -160,8 +180,8 @@ impl Run {
                     None => t!("recovery-after-internal-error").into(),
                 });
         } else if seen.at > Share::RUN_MAX {
-            run.opening.notice =
-                Some(t!("open-long-run", hours = seen.at.as_micros() / 3_600_000_000));
+            let hours = seen.at.as_secs() / Duration::mins(60).as_secs();
+            run.opening.notice = Some(t!("open-long-run", hours));
         }
         Ok(run)
     }
@@ -180,25 +200,40 @@ impl Run {
         Ok(run)
     }
 
-    pub(crate) fn share(share: &Share) -> Result<Run, StartError> {
-        Run::share_within(share, Share::RUN_MAX, None)
+    fn from_share(share: &Share) -> Result<Run, StartError> {
+        Run::from_share_within(share, Share::RUN_MAX, None)
     }
 
-    /// Like [`Run::share`], for a run that may be too long for a link.
-    pub(crate) fn long_share(share: &Share) -> Result<Run, StartError> {
-        Run::share_within(share, Report::RUN_MAX, None)
+    /// Like [`Run::from_share`], for a run that may be too long for a link.
+    pub(super) fn from_long_share(share: &Share) -> Result<Run, StartError> {
+        Run::from_share_within(share, Report::RUN_MAX, None)
     }
 
-    fn share_within(
+    fn from_share_within(
         share: &Share,
         max: Duration,
         preloaded: Option<Run>,
     ) -> Result<Run, StartError> {
         let scenario = share.scenario().map_err(|error| t!("open-link-error", error))?;
         let (log, end) = share.run_within(max).map_err(|error| t!("open-link-error", error))?;
+        Run::replaying(ParsedLink { share: share.clone(), log, end }, scenario, preloaded)
+    }
 
+    /// Opens a link. See [`Run::reuse_for`] for `preloaded`.
+    pub(crate) fn from_link(link: ParsedLink, preloaded: Option<Run>) -> Result<Run, StartError> {
+        let scenario = link.share.scenario().map_err(|error| t!("open-link-error", error))?;
+        Run::replaying(link, scenario, preloaded)
+    }
+
+    /// Creates the run that replays a link, which starts from `scenario`.
+    fn replaying(
+        link: ParsedLink,
+        scenario: Scenario,
+        preloaded: Option<Run>,
+    ) -> Result<Run, StartError> {
+        let ParsedLink { share, log, end } = link;
         let first_stop = log.first().map_or(end, |entry| entry.at.min(end));
-        let releases = scenario::legacy::releases(share);
+        let releases = scenario::legacy::releases(&share);
         let mut run = match preloaded {
             Some(mut run) if run.origin == share.origin && run.cluster.now() < first_stop => {
                 run.cluster.set_releases(releases);
@@ -212,10 +247,11 @@ impl Run {
             run.help.clone_from(&progress.help);
             run.skip_record.clone_from(&progress.skip_record);
         }
+
         // A link to a lesson with no recorded actions opens it from scratch.
-        let fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
+        let is_fresh = share.moment.is_none() && log.is_empty() && !scenario.steps.is_empty();
         let step = share.step.unwrap_or(1).saturating_sub(1) as usize;
-        if fresh {
+        if is_fresh {
             match &share.origin {
                 Origin::Lesson(_) => run.open_step(scenario, step),
                 // An external lesson's solutions may never finish, so don't replay them.
@@ -225,9 +261,9 @@ impl Run {
         }
 
         run.fast_forward_to = end;
-        run.question = QuestionThread::of(share, &log);
+        run.question = QuestionThread::of(&share, &log);
         run.replay = log.into();
-        run.opening.replayer = Some(Replayer::new(share));
+        run.opening.replayer = Some(Replayer::new(&share));
         run.opening.reports_replay = share.moment.is_some();
         if let Some(Ok(shown)) = share.view.as_ref().map(subscription_of) {
             run.first_diagram = Some(shown);

@@ -35,7 +35,6 @@ pub(super) fn step_for_slice(
 pub(crate) struct SlicedSeek(Seek);
 
 impl SlicedSeek {
-    /// Wraps `seek`.
     pub(crate) fn new(seek: Seek) -> SlicedSeek {
         SlicedSeek(seek)
     }

@@ -77,7 +77,8 @@ impl<'a> Reviewer<'a> {
 
     fn shared_file(&mut self, text: &str, choices: &LinkChoices) -> Option<()> {
         let report = Report::parse(text).ok()?;
-        let (seed, opens) = (report.seed.parse().ok()?, report.seen?.at);
+        let seed = report.seed.parse().ok()?;
+        let opens = report.seen?.at;
         self.share(report.to_share(), choices, &|share| {
             Some(Report::with_start(share, &report.build, seed, opens).ok()?.write())
         })

@@ -73,7 +73,8 @@ impl TerminalContext<'_> {
         attaching.backlogs.clear();
         let is_first_report = !std::mem::replace(&mut attaching.has_reported, true);
         if is_first_report {
-            attaching.has_opened_with_reader = commands.iter().any(|it| it.reads.is_some());
+            attaching.has_opened_with_reader =
+                commands.iter().any(|command| command.reads.is_some());
         }
         if is_first_report || !commands.is_empty() {
             self.out.push(Message::Terminal(TerminalMessage::Attached(commands)));

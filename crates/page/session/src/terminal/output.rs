@@ -27,7 +27,9 @@ impl TerminalContext<'_> {
 
     fn route(&mut self, mut output: TerminalOutput) {
         let is_live = self.run.is_live();
-        let (session, is_done) = (output.session, output.done.is_some());
+        let session = output.session;
+        let is_done = output.done.is_some();
+
         self.open_resources(&mut output);
         self.answer_problems(&mut output);
         if is_live {

@@ -22,6 +22,7 @@ impl TerminalContext<'_> {
         let message_count = self.out.message_count();
         self.run.end_early_commands();
         let before = self.run.cluster().clone();
+        self.run.finish_instant();
         self.execute(command.clone());
         self.run_to_exit(&before);
 
@@ -32,7 +33,7 @@ impl TerminalContext<'_> {
         // A line can also change a file or a shell variable.
         let is_line = matches!(super::input(command), Some(Input::Terminal(_)));
         let has_changed =
-            has_written(&trial, &before) || is_line && trial.has_local_changes(before);
+            has_written(&trial, &before) || (is_line && trial.has_local_changes(before));
         if has_changed {
             self.out.truncate(message_count);
         }

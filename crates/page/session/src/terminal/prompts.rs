@@ -10,8 +10,10 @@ impl TerminalContext<'_> {
     /// Sends the prompt's context and namespace.
     pub(crate) fn send_prompt(&mut self) {
         let (context, namespace) = self.run.cluster().terminal_context();
-        let (context, namespace) = (context.to_string(), namespace.to_string());
-        self.out.push(Message::Terminal(TerminalMessage::Prompt { context, namespace }));
+        self.out.push(Message::Terminal(TerminalMessage::Prompt {
+            context: context.to_string(),
+            namespace: namespace.to_string(),
+        }));
     }
 
     /// Sends the tab completions for a line of the terminal's own shell.

@@ -9,13 +9,29 @@ use viewmodel::Views;
 use super::TerminalContext;
 use crate::observe::conceal::hides_causes;
 use crate::observe::source::LOOK_BACK;
+use crate::run::Run;
 
 /// The programs that send a request to one of their arguments.
 const CLIENTS: [&str; 5] = ["curl", "wget", "nc", "nslookup", "dig"];
 /// The kinds that stand for a manifest or a chart, the best first.
-const MAIN_KINDS: &str = "deployment statefulset daemonset cronjob job pod ingress httproute gateway \
-    service horizontalpodautoscaler networkpolicy persistentvolumeclaim rolebinding \
-    clusterrolebinding configmap";
+const MAIN_KINDS: &[&str] = &[
+    "deployment",
+    "statefulset",
+    "daemonset",
+    "cronjob",
+    "job",
+    "pod",
+    "ingress",
+    "httproute",
+    "gateway",
+    "service",
+    "horizontalpodautoscaler",
+    "networkpolicy",
+    "persistentvolumeclaim",
+    "rolebinding",
+    "clusterrolebinding",
+    "configmap",
+];
 
 /// The user's latest input for a shell. Only that sets the subject, so an earlier watch or loop can't.
 pub(super) struct LatestInput {
@@ -24,6 +40,15 @@ pub(super) struct LatestInput {
     number: u32,
     /// The subjects that it has set, and doesn't set again.
     reported: Vec<Subject>,
+}
+
+impl LatestInput {
+    /// Returns whether the page knows this already. That an object got a request is news of its own.
+    fn has_reported(&self, subject: &Subject) -> bool {
+        self.reported.iter().any(|earlier| {
+            earlier.key == subject.key && (earlier.is_request || !subject.is_request)
+        })
+    }
 }
 
 impl TerminalContext<'_> {
@@ -39,30 +64,11 @@ impl TerminalContext<'_> {
         let input = self.terminals.latest_input.as_mut();
         let Some(input) = input.filter(|input| input.session == output.session) else { return };
 
-        // The commands of a shell in a container aren't recorded, but their requests are.
-        let has_sent_request = run.has_new_request();
-        let request = has_sent_request.then_some(Subject { key: None, is_request: true });
-        let lesson = run.lesson();
-        let now = run.now();
-        let written = written_by(run.cluster(), input.number);
-        let subject = match named_by(run.cluster(), run.views(), input.number, &written) {
-            None => match main_object(written, &output.reports) {
-                // Where a manifest's objects end up can be the very cause that the learner has to find.
-                Some(_) if lesson.is_some_and(|it| hides_causes(&it.state(now))) => request,
-                main => main.or(request),
-            },
-            named => named,
-        };
-        if let Some(mut subject) = subject {
-            subject.is_request |= has_sent_request;
-            if !input
-                .reported
-                .iter()
-                .any(|it| it.key == subject.key && it.is_request >= subject.is_request)
-            {
-                input.reported.push(subject.clone());
-                self.out.push(Message::Subject(subject));
-            }
+        if let Some(subject) = subject_of(run, input.number, &output.reports)
+            && !input.has_reported(&subject)
+        {
+            input.reported.push(subject.clone());
+            self.out.push(Message::Subject(subject));
         }
 
         // Any later output is that of background jobs.
@@ -72,9 +78,29 @@ impl TerminalContext<'_> {
     }
 }
 
+/// Returns what the log entry with this `number` is about, as far as its commands have run.
+fn subject_of(run: &Run, number: u32, reports: &[Report]) -> Option<Subject> {
+    let written = written_by(run.cluster(), number);
+    let mut subject = named_by(run.cluster(), run.views(), number, &written);
+
+    // Where a manifest's objects end up can be the very cause that the learner has to find.
+    if subject.is_none()
+        && let Some(main) = main_object(written, reports)
+        && !run.lesson().is_some_and(|lesson| hides_causes(&lesson.state(run.now())))
+    {
+        subject = Some(main);
+    }
+
+    // The commands of a shell in a container aren't recorded, but their requests are.
+    if run.has_new_request() {
+        return Some(Subject { key: subject.and_then(|subject| subject.key), is_request: true });
+    }
+    subject
+}
+
 /// Returns what a log entry's commands have named last, unless a later one has changed other objects.
 fn named_by(cluster: &Cluster, views: &Views, number: u32, written: &[Key]) -> Option<Subject> {
-    let context_namespace = cluster.terminal_context().1;
+    let (_, context_namespace) = cluster.terminal_context();
 
     let commands: Vec<&Invocation> = cluster.invocations().of_command(number).collect();
     for command in commands.into_iter().rev().filter(|command| !command.has("dry-run")) {
@@ -100,14 +126,15 @@ fn named_by(cluster: &Cluster, views: &Views, number: u32, written: &[Key]) -> O
 fn main_object(written: Vec<Key>, reports: &[Report]) -> Option<Subject> {
     let objects = if written.is_empty() { applied(reports) } else { written };
     let main = objects.into_iter().min_by_key(|key| {
-        MAIN_KINDS.split(' ').take_while(|kind| key.split('/').next() != Some(kind)).count()
+        let kind = key.split('/').next().unwrap_or_default();
+        MAIN_KINDS.iter().position(|main| *main == kind).unwrap_or(MAIN_KINDS.len())
     });
     main.map(|key| Subject::object(Some(key)))
 }
 
 fn exists(cluster: &Cluster, key: &str) -> bool {
-    diagnosis::FieldRef::read(cluster, key, "")
-        .is_ok_and(|it| cluster.server().get(it.kind, &it.key.namespace, &it.key.name).is_some())
+    let Ok(place) = diagnosis::FieldRef::read(cluster, key, "") else { return false };
+    cluster.server().get(place.kind, &place.key.namespace, &place.key.name).is_some()
 }
 
 /// Returns the words after a program that sends a request, here or in a container.
@@ -126,7 +153,10 @@ fn client_arguments(command: &Invocation) -> Option<Vec<String>> {
 /// Returns the objects that a log entry's commands have written, oldest first.
 fn written_by(cluster: &Cluster, number: u32) -> Vec<Key> {
     let Some(entry) = cluster.log().get(number as usize - 1) else { return Vec::new() };
-    let since = cluster.server().writes().take(LOOK_BACK).take_while(|it| it.time >= entry.at);
+    let since =
+        cluster.server().writes().take(LOOK_BACK).take_while(|write| write.time >= entry.at);
+
+    // Helm's record of a release is a Secret that the user didn't ask for.
     let own = since.filter(|write| {
         write.cause.trigger == Trigger::Command(number)
             && !write.key.name.starts_with("sh.helm.release.")

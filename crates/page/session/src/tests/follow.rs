@@ -1,4 +1,4 @@
-//! Tests of Follow: the hops of each kind of change, and how the clock behaves meanwhile.
+//! Tests of Follow: the steps of each kind of change, and how the clock behaves meanwhile.
 
 use api::Kind as _;
 use api::core::v1::Pod;
@@ -84,18 +84,18 @@ impl Page {
 }
 
 #[test]
-fn the_cluster_is_at_the_time_of_each_hop() {
+fn the_cluster_is_at_the_time_of_each_step() {
     let mut page = Page::open();
     page.run("kubectl set image deployment/web nginx=nginx:1.28");
     page.follow(FollowCommand::Change(None));
-    let stops = page.story.clone().expect("the change has hops").stops;
+    let stops = page.story.clone().expect("the change has steps").stops;
     for (at, stop) in stops.iter().enumerate().skip(1) {
         page.follow(FollowCommand::Go(at as u32));
         assert_eq!(page.at(), stop.at, "{}", stop.text);
     }
 }
 
-/// Follows `line`, and checks that the captions of its hops contain `want`, in order.
+/// Follows `line`, and checks that the captions of its steps contain `want`, in order.
 fn check(before: &[&str], line: &str, want: &[&str]) {
     let mut page = Page::open();
     before.iter().for_each(|line| page.run(line));
@@ -120,7 +120,7 @@ fn check(before: &[&str], line: &str, want: &[&str]) {
     assert!(last.path.is_empty() && ways.len() < 25, "{line}");
 }
 
-/// The caption of the hop to etcd, which every change starts with.
+/// The caption of the step to etcd, which every change starts with.
 const ASKED: &str = "The API server sends the change to etcd, and etcd stores it";
 
 #[test]
@@ -317,7 +317,7 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
         page.follow(FollowCommand::Go(at as u32));
         page.pass(300.0);
         let frame = page.frame.as_ref().unwrap();
-        assert_eq!((frame.at, frame.clock.playing), (stop.at, false), "hop {at}");
+        assert_eq!((frame.at, frame.clock.playing), (stop.at, false), "step {at}");
         assert!(frame.log.is_empty(), "what is repeated is not told again");
     }
 
@@ -344,7 +344,7 @@ fn the_clock_pauses_at_each_hop_and_resumes_without_losing_state() {
 }
 
 #[test]
-fn an_action_or_play_ends_following_and_step_moves_one_hop() {
+fn an_action_or_play_ends_following_and_the_step_button_advances_it() {
     let mut page = Page::open();
     page.follow(FollowCommand::Change(None));
     assert!(page.story.is_none() && page.notice.contains("no change to follow yet"));
@@ -361,7 +361,7 @@ fn an_action_or_play_ends_following_and_step_moves_one_hop() {
     assert!(page.story.is_none());
     page.follow(FollowCommand::Change(None));
     page.follow(FollowCommand::Go(99));
-    assert!(page.story.is_none(), "beyond the last hop the clock goes on");
+    assert!(page.story.is_none(), "beyond the last step the clock goes on");
     for _ in 0..9 {
         page.run("kubectl rollout restart deployment client");
         page.pass(1_100.0);

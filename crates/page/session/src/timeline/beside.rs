@@ -61,19 +61,20 @@ impl TimelineContext<'_> {
         self.run.open_futures(None, self.out);
     }
 
-    /// Starts comparing with branch `with`, at a time that both branches have reached. `None` ends
-    /// the comparison.
-    pub(super) fn compare(&mut self, with: Option<BranchId>) {
+    /// Starts comparing with a branch, at a time that both have reached. `None` ends the comparison.
+    pub(super) fn compare(&mut self, branch: Option<BranchId>) {
         self.run.close_beside(self.out);
         let shown = self.timeline.shown_branch(self.run);
-        let Some(with) = with.filter(|with| *with != shown) else { return };
-        let Some(newest) = self.run.newest(with) else { return };
+        let Some(branch) = branch.filter(|branch| *branch != shown) else { return };
+        let Some(newest) = self.run.newest(branch) else { return };
 
         // Pause at the latest time that both branches have, just before the present.
         let end = newest.now().min(self.run.live().now()) - Duration::micros(1);
-        let comparison = Comparison::open(self.run, shown, with);
+        let comparison = Comparison::open(self.run, shown, branch);
         self.seek_to(Some(shown), self.run.now().min(end));
-        if let (Some(comparison), Some(_)) = (comparison, self.timeline.past()) {
+        if let Some(comparison) = comparison
+            && self.timeline.past().is_some()
+        {
             self.run.show_comparison(comparison);
         }
     }
@@ -84,23 +85,23 @@ impl TimelineContext<'_> {
         let Some(thread) = self.run.question_mut() else { return };
         let Some(answer_start) = thread.answer_start() else { return };
         if !thread.compares_next() {
-            if let Some(with) = thread.take_due_comparison() {
-                self.compare(Some(with));
+            if let Some(answer_branch) = thread.take_due_comparison() {
+                self.compare(Some(answer_branch));
             }
             return;
         }
 
         let number = answer_start as u32 + 1;
         let end = self.run.now();
-        let with = self.run.past().live();
+        let answer_branch = self.run.past().live();
         let Some(seek) = self.run.seek_before(number) else { return };
 
-        self.run.rename_branch(with, t!("branch-name-with-answer"));
+        self.run.rename_branch(answer_branch, t!("branch-name-with-answer"));
         self.show_just_before(number, seek.finish());
         if let Some(thread) = self.run.question_mut() {
-            thread.set_answer_branch(with);
+            thread.set_answer_branch(answer_branch);
         }
-        self.fork(with, t!("branch-name-without-answer"));
+        self.fork(answer_branch, t!("branch-name-without-answer"));
         self.run.fast_forward_to(end);
     }
 }

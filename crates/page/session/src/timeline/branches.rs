@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::TimeCommand;
 
 use super::TimelineContext;
-use super::seek::{SeekPurpose, SeekTask};
+use super::seek::{SeekPurpose, SeekTask, Target};
 use crate::observe::actions::{UserAction, describe, short};
 use crate::run::{SlicedSeek, StartError};
 
@@ -104,7 +104,7 @@ impl TimelineContext<'_> {
             return self.out.notice(t!("notice-nothing-to-undo"));
         };
 
-        let target = (self.run.past().live(), action.at);
+        let target = Target { branch: self.run.past().live(), at: action.at };
         let task =
             SeekTask::new(target, SeekPurpose::Undo(action), SlicedSeek::new(seek), self.wall);
         self.open_history(Some(task));
@@ -124,21 +124,21 @@ impl TimelineContext<'_> {
         }
     }
 
-    /// Forks a branch without an undone action. `then` is the result of the seek to just before it.
-    pub(super) fn fork_without(&mut self, action: &UserAction, then: Cluster) {
-        let left = self.run.past().live();
-        self.show_just_before(action.number, then);
-        self.run.push_undone(left);
+    /// Forks a branch without an undone action. `cluster` is the result of the seek to just before it.
+    pub(super) fn fork_without(&mut self, action: &UserAction, cluster: Cluster) {
+        let previous = self.run.past().live();
+        self.show_just_before(action.number, cluster);
+        self.run.push_undone(previous);
 
         let action = short(&action.text());
-        self.fork(left, &t!("branch-name-undone", action));
+        self.fork(previous, &t!("branch-name-undone", action));
         self.out.notice(t!("notice-undone", action));
     }
 
-    /// Displays the live branch as it was before command `number`. `then` is the result of the seek there.
-    pub(super) fn show_just_before(&mut self, number: u32, then: Cluster) {
-        let then = self.run.just_before(number, then);
-        let end = then.now();
-        self.run.show(then, VecDeque::new(), end);
+    /// Displays the live branch as it was before command `number`. `cluster` is the result of the seek there.
+    pub(super) fn show_just_before(&mut self, number: u32, cluster: Cluster) {
+        let cluster = self.run.just_before(number, cluster);
+        let end = cluster.now();
+        self.run.show_copy(cluster, VecDeque::new(), end);
     }
 }

@@ -50,7 +50,7 @@ impl TimelineContext<'_> {
     pub fn set_clock(&mut self, clock: Clock) {
         let is_following = self.timeline.is_following();
         match clock {
-            Clock::Step if is_following => self.go_to_next_hop(),
+            Clock::Step if is_following => self.go_to_next_step(),
             Clock::Play if is_following => self.end_follow(),
             Clock::Pause if is_following => {}
             Clock::Step if self.timeline.past().is_some() => self.go_to_event(false, None),
@@ -113,7 +113,9 @@ impl TimelineContext<'_> {
 
         let mut is_behind = self.run.run_for_slice(due, begun, clock, must_wait);
         // A slice can end exactly at the opening time, and the next wouldn't finish opening.
-        is_behind &= !was_fast_forwarding || self.run.is_fast_forwarding();
+        if was_fast_forwarding && !self.run.is_fast_forwarding() {
+            is_behind = false;
+        }
         self.wall = clock();
         if !is_behind && due < NO_END {
             self.run.cluster_mut().run_until(due);

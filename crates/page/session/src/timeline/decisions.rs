@@ -32,6 +32,7 @@ impl TimelineContext<'_> {
 
     /// Shows a decision of the live branch, without moving the timeline.
     pub(super) fn show_decision(&mut self, id: DecisionId) {
+        // A query's bounds are exclusive.
         let position = |number| Position { at: instant(id.at), number };
         let query = Query::all(topic_of(id.view))
             .after(position(id.number.saturating_sub(1)))
@@ -48,7 +49,8 @@ impl TimelineContext<'_> {
     fn step_to_decision(&mut self, is_forward: bool) {
         let branch = self.timeline.shown_branch(self.run);
         let Some(cursor) = self.run.views().cursors().next() else { return };
-        let (view, steps) = (cursor.view, cursor.steps.clone());
+        let view = cursor.view;
+        let steps = cursor.steps.clone();
 
         // The diagram may not have been drawn since the last step.
         let now = self.run.now();

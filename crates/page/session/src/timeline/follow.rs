@@ -1,8 +1,7 @@
-//! Follow mode: steps through the effects of a command or request, pausing the clock at each step
-//! (a hop).
+//! Follow mode: steps through the effects of a command or request, pausing the clock at each step.
 //!
 //! Following a command restores the cluster from just before it. One copy runs ahead to find the
-//! hops, and another is displayed and steps through them. The live cluster waits, then catches up
+//! steps, and another is displayed and steps through them. The live cluster waits, then catches up
 //! with the displayed copy. Runs are deterministic, so all three agree.
 
 mod inside;
@@ -11,7 +10,6 @@ use std::collections::VecDeque;
 
 use base::Duration;
 use cluster::{Cluster, Entry};
-use history::step;
 use i18n::t;
 use protocol::{FollowCommand, FollowState, Message, Stop, View};
 use viewmodel::{ChangeTracker, Write};
@@ -23,10 +21,10 @@ use crate::observe::feed::{instant, write};
 use crate::observe::source::ClusterSource;
 use crate::run::Run;
 
-/// Following ends after `QUIET` without a hop, or after `LENGTH_MAX` in total.
+/// Following ends after `QUIET` without a step, or after `LENGTH_MAX` in total.
 const QUIET: Duration = Duration::secs(60);
 const LENGTH_MAX: Duration = Duration::secs(600);
-/// Maximum number of simulator events to search for hops.
+/// Maximum number of simulator events to search for steps.
 const EVENTS_MAX: u32 = 200_000;
 
 /// The command or request being followed.
@@ -43,25 +41,29 @@ impl Following {
         if self.before.is_some() {
             let at = run.now();
             run.release_decision();
-            run.back();
+            run.show_live();
             let until = at.max(run.now());
             run.cluster_mut().run_until(until);
         }
     }
 }
 
-/// Finds a command's hops by running a copy of the cluster until the command has no further
+/// Finds a command's steps by running a copy of the cluster until the command has no further
 /// effects.
-fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
+fn find_steps(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
     let mut tracker = ChangeTracker::new(number, &ClusterSource(before));
-    let (mut cluster, mut left) = (before.clone(), log.clone());
-    let (begun, mut seen) = (cluster.now(), cluster.server().revision());
+    let mut cluster = before.clone();
+    let mut pending = log.clone();
+    let mut seen = cluster.server().revision();
+    let begun = cluster.now();
     let mut until = begun + QUIET;
 
     for _ in 0..EVENTS_MAX {
-        if !step(&mut cluster, &mut left, until) {
+        if !history::step(&mut cluster, &mut pending, until) {
             break;
         }
+
+        // The server lists its newest write first.
         let writes = cluster.server().writes().take_while(|write| write.revision > seen);
         let fresh: Vec<Write> = writes.map(write).collect();
         for write in fresh.iter().rev() {
@@ -72,15 +74,16 @@ fn hops(number: u32, before: &Cluster, log: &VecDeque<Entry>) -> Vec<Stop> {
         seen = cluster.server().revision();
     }
 
-    // Describe the outcome using the cluster's state at the last hop.
-    let (mut cluster, mut left) = (before.clone(), log.clone());
-    while step(&mut cluster, &mut left, tracker.ended()) {}
+    // Describe the outcome using the cluster's state at the last step.
+    let mut cluster = before.clone();
+    let mut pending = log.clone();
+    while history::step(&mut cluster, &mut pending, tracker.ended()) {}
     cluster.run_until(tracker.ended());
     tracker.close(cluster.now(), &ClusterSource(&cluster))
 }
 
 impl TimelineContext<'_> {
-    /// Handles a Follow command: start, go to a hop, or stop.
+    /// Handles a Follow command: start, go to a step, or stop.
     pub fn follow(&mut self, command: FollowCommand, requests: &RecentRequests) {
         match command {
             FollowCommand::Change(number) => self.follow_change(number),
@@ -95,7 +98,7 @@ impl TimelineContext<'_> {
                 self.end_follow();
                 self.show_decision(id);
             }
-            FollowCommand::Go(at) => self.go_to_hop(at as usize),
+            FollowCommand::Go(at) => self.go_to_step(at as usize),
             FollowCommand::End => self.end_follow(),
         }
     }
@@ -116,7 +119,8 @@ impl TimelineContext<'_> {
         run.drain();
 
         let action = run.actions().iter().rfind(|action| {
-            number.is_none_or(|n| n == action.number) && has_written(run.cluster(), action.number)
+            number.is_none_or(|number| number == action.number)
+                && has_written(run.cluster(), action.number)
         });
         if action.is_some_and(|action| !run.can_seek_before(action)) {
             return self.out.notice(t!("notice-action-out-of-reach"));
@@ -137,7 +141,7 @@ impl TimelineContext<'_> {
         let number = action.number;
         let log: VecDeque<Entry> =
             run.cluster().log()[number as usize - 1..].iter().cloned().collect();
-        let stops = hops(number, &before, &log);
+        let stops = find_steps(number, &before, &log);
         if !stops.is_empty() {
             let before = Some((before, log));
             self.start_following(Following { story: FollowState { title, stops, at: 0 }, before });
@@ -146,43 +150,48 @@ impl TimelineContext<'_> {
 
     fn start_following(&mut self, following: Following) {
         self.display(Displayed::Following(Box::new(following)));
-        self.hold(0);
+        self.pause_at_step(0);
     }
 
-    pub(super) fn go_to_next_hop(&mut self) {
+    pub(super) fn go_to_next_step(&mut self) {
         if let Displayed::Following(following) = &self.timeline.displayed {
-            self.go_to_hop(following.story.at as usize + 1);
+            self.go_to_step(following.story.at as usize + 1);
         }
     }
 
-    /// Pauses at a hop, or stops following after the last.
-    fn go_to_hop(&mut self, at: usize) {
+    /// Pauses at a step, or stops following after the last.
+    fn go_to_step(&mut self, at: usize) {
         match &self.timeline.displayed {
-            Displayed::Following(following) if at < following.story.stops.len() => self.hold(at),
+            Displayed::Following(following) if at < following.story.stops.len() => {
+                self.pause_at_step(at)
+            }
             _ => self.end_follow(),
         }
     }
 
-    /// Pauses at hop `at`. Hop 0 is just before the command.
-    fn hold(&mut self, at: usize) {
+    /// Pauses at step `at`. Step 0 is just before the command.
+    fn pause_at_step(&mut self, at: usize) {
         let Displayed::Following(following) = &mut self.timeline.displayed else { return };
         let run = &mut *self.run;
         if let Some((before, log)) = &following.before {
             let until = instant(following.story.stops[at].at);
             if at == 0 || until < run.now() {
-                run.show(before.clone(), log.clone(), until);
+                run.show_copy(before.clone(), log.clone(), until);
             }
             while at > 0 && !run.advance_to(until) {}
 
             // Without its decision, a step stays in the Cluster diagram.
             let stop = &mut following.story.stops[at];
             run.release_decision();
-            match stop.inside.and_then(|inside| Some((inside.view, inside::decision(run, inside)?)))
+            if let Some(inside) = stop.inside
+                && let Some(decision) = inside::decision(run, inside)
             {
-                Some((view, decision)) => run.pin_decision(view, decision, None),
-                None => stop.inside = None,
+                run.pin_decision(inside.view, decision, None);
+            } else {
+                stop.inside = None;
             }
         }
+
         following.story.at = at as u32;
         self.out.push(Message::Follow(Some(Box::new(following.story.clone()))));
         self.out.request_refresh();

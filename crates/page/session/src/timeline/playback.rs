@@ -10,13 +10,21 @@ pub struct Playback {
     speed: Speed,
     /// When a temporary speed ends, and the speed to return to.
     restore: Option<(Instant, Speed)>,
+    /// The wall-clock and virtual times from which the clock counts.
     wall: f64,
     at: Instant,
+    /// The measured speed.
     rate: f64,
+    /// The wall-clock and virtual times at which the current measurement began.
     rate_wall: f64,
     rate_at: Instant,
 }
 
+const MS_PER_SECOND: f64 = 1_000.0;
+const MICROS_PER_MS: f64 = 1_000.0;
+/// The range of supported speeds.
+const SPEED_MIN: f64 = 0.01;
+const SPEED_MAX: f64 = 10_000.0;
 /// The window for measuring the actual speed, in milliseconds.
 const RATE_MS: f64 = 1_000.0;
 /// How far the simulation may lag behind the clock, in wall-clock milliseconds. Without a backlog,
@@ -56,7 +64,7 @@ impl Playback {
         match self.speed {
             Speed::Max => self.restore.map(|(until, _)| until),
             Speed::Times(times) => {
-                let passed = (wall - self.wall).max(0.0) * times * 1e3;
+                let passed = (wall - self.wall).max(0.0) * times * MICROS_PER_MS;
                 Some(self.at + Duration::micros(passed as i64))
             }
         }
@@ -67,7 +75,7 @@ impl Playback {
         match self.speed {
             Speed::Max => 0.0,
             Speed::Times(times) => {
-                let whole = (at - self.at).as_secs_f64() * 1e3 / times;
+                let whole = (at - self.at).as_secs_f64() * MS_PER_SECOND / times;
                 (whole - (wall - self.wall)).max(0.0)
             }
         }
@@ -75,14 +83,15 @@ impl Playback {
 
     /// Resets the reference point after a pause, a speed change or a jump in time.
     pub fn anchor(&mut self, wall: f64, at: Instant) {
-        (self.wall, self.at) = (wall, at);
+        self.wall = wall;
+        self.at = at;
     }
 
     /// Notes that the simulation has only reached `at`, and drops any backlog beyond
     /// [`BACKLOG_MS_MAX`].
     pub fn fall_behind(&mut self, wall: f64, at: Instant) {
         let backlog = match (self.speed, self.due(wall)) {
-            (Speed::Times(times), Some(due)) => (due - at).as_secs_f64() * 1e3 / times,
+            (Speed::Times(times), Some(due)) => (due - at).as_secs_f64() * MS_PER_SECOND / times,
             _ => 0.0,
         };
         self.anchor(wall - backlog.clamp(0.0, BACKLOG_MS_MAX), at);
@@ -92,13 +101,16 @@ impl Playback {
     pub fn play(&mut self, playing: bool, wall: f64, at: Instant) {
         self.playing = playing;
         self.anchor(wall, at);
-        (self.rate_wall, self.rate_at) = (wall, at);
+        self.rate_wall = wall;
+        self.rate_at = at;
     }
 
     /// Sets the speed, clamped to the supported range. A non-finite value means 1×.
     pub fn set_speed(&mut self, speed: Speed, wall: f64, at: Instant) {
         self.speed = match speed {
-            Speed::Times(times) if times.is_finite() => Speed::Times(times.clamp(0.01, 10_000.0)),
+            Speed::Times(times) if times.is_finite() => {
+                Speed::Times(times.clamp(SPEED_MIN, SPEED_MAX))
+            }
             Speed::Times(_) => Speed::Times(1.0),
             Speed::Max => Speed::Max,
         };
@@ -116,13 +128,17 @@ impl Playback {
 
     /// Updates the measured speed, and ends a temporary speed that has expired.
     pub fn measure(&mut self, wall: f64, at: Instant) {
-        if let Some((_, speed)) = self.restore.filter(|(until, _)| at >= *until) {
+        if let Some((until, speed)) = self.restore
+            && at >= until
+        {
             self.set_speed(speed, wall, at);
         }
+
         let passed = wall - self.rate_wall;
         if passed >= RATE_MS {
-            self.rate = at.since(self.rate_at).as_secs_f64() * 1e3 / passed;
-            (self.rate_wall, self.rate_at) = (wall, at);
+            self.rate = at.since(self.rate_at).as_secs_f64() * MS_PER_SECOND / passed;
+            self.rate_wall = wall;
+            self.rate_at = at;
         }
     }
 

@@ -34,7 +34,11 @@ const RANGE_LEAD_IN: Duration = Duration::secs(1);
 const TICK: Duration = Duration::micros(1);
 
 /// A branch and a time in it.
-type Target = (BranchId, Instant);
+#[derive(Clone, Copy)]
+pub(super) struct Target {
+    pub branch: BranchId,
+    pub at: Instant,
+}
 
 /// The state of viewing history instead of the present.
 pub(super) struct HistoryView {
@@ -80,14 +84,15 @@ impl SeekTask {
         purpose: SeekPurpose,
         wall: f64,
     ) -> Option<SeekTask> {
-        let from = run.past().in_reach(run.live(), target.0, from.max(run.begun())).min(target.1);
-        let seek = run.past().seek(run.live(), target.0, from)?;
+        let from =
+            run.past().in_reach(run.live(), target.branch, from.max(run.begun())).min(target.at);
+        let seek = run.past().seek(run.live(), target.branch, from)?;
         Some(SeekTask::new(target, purpose, SlicedSeek::new(seek), wall))
     }
 
     /// Starts a seek that only displays its target.
     fn look_at(run: &Run, target: Target, wall: f64) -> Option<SeekTask> {
-        SeekTask::begin(run, target, target.1 - LEAD_IN, SeekPurpose::Look, wall)
+        SeekTask::begin(run, target, target.at - LEAD_IN, SeekPurpose::Look, wall)
     }
 
     /// Creates a task from a seek that has already been started.
@@ -112,8 +117,9 @@ impl SeekTask {
 
     /// Estimates the seconds that a slow seek has left, from its `progress` so far.
     fn seconds_left(&self, progress: f64, wall: f64) -> Option<u32> {
-        let left = (wall - self.begun) / 1e3 * (1.0 - progress) / progress;
-        (self.is_slow(wall) && progress > 0.0).then(|| left.ceil().max(1.0) as u32)
+        let elapsed_seconds = (wall - self.begun) / 1_000.0;
+        let seconds = elapsed_seconds * (1.0 - progress) / progress;
+        (self.is_slow(wall) && progress > 0.0).then(|| seconds.ceil().max(1.0) as u32)
     }
 
     /// Returns the most recently requested target.
@@ -137,7 +143,7 @@ impl Timeline {
 impl TimelineContext<'_> {
     /// Returns the displayed branch and time, or the target of the seek in progress.
     pub(super) fn seek_target(&self) -> Target {
-        let displayed = (self.timeline.shown_branch(self.run), self.run.now());
+        let displayed = Target { branch: self.timeline.shown_branch(self.run), at: self.run.now() };
         self.timeline.seek().map_or(displayed, SeekTask::end)
     }
 
@@ -148,7 +154,7 @@ impl TimelineContext<'_> {
             return;
         }
         let live = self.run.past().live();
-        let branch = branch.unwrap_or(self.seek_target().0);
+        let branch = branch.unwrap_or(self.seek_target().branch);
         let Some(end) = self.run.newest(branch).map(Cluster::now) else { return };
 
         let wanted = at.min(end).max(self.run.begun());
@@ -172,9 +178,9 @@ impl TimelineContext<'_> {
         let Some(view) = self.timeline.past_mut() else { return };
         match &mut view.task {
             Some(task) if self.wall - task.begun < CANCEL_AFTER_MS => {
-                task.queued = Some((branch, at))
+                task.queued = Some(Target { branch, at })
             }
-            _ => view.task = SeekTask::look_at(self.run, (branch, at), self.wall),
+            _ => view.task = SeekTask::look_at(self.run, Target { branch, at }, self.wall),
         }
         self.send_history_view();
     }
@@ -194,17 +200,17 @@ impl TimelineContext<'_> {
             return self.set_clock(Clock::Step);
         }
 
-        let (branch, now) = self.seek_target();
+        let Target { branch, at: now } = self.seek_target();
         let Some(newest) = self.run.newest(branch) else { return };
         let about = about.and_then(viewmodel::reference);
-        let counts = |write: &&WriteRecord| match &about {
+        let is_event = |write: &&WriteRecord| match &about {
             Some((kind, key)) => write.kind == *kind && write.key == *key,
             None => !is_routine(write),
         };
 
         // The writes are listed from the newest to the oldest.
         let target = {
-            let mut times = newest.server().writes().filter(counts).map(|write| write.time);
+            let mut times = newest.server().writes().filter(is_event).map(|write| write.time);
             if back {
                 times.find(|at| *at < now)
             } else {
@@ -240,9 +246,9 @@ impl TimelineContext<'_> {
     pub(super) fn advance_seek(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let task = self.timeline.past_mut().and_then(|view| view.task.as_mut());
         let is_displayed = task.is_some();
-        let is_there = match task {
+        let has_arrived = match task {
             Some(SeekTask { seek: Some(seek), .. }) => seek.advance(self.run.feed(), clock),
-            Some(task) => advance_to(self.run, task.target.1, clock),
+            Some(task) => advance_to(self.run, task.target.at, clock),
             None if self.run.comparison_seek_progress().is_some() => {
                 self.run.advance_comparison_seek(clock)
             }
@@ -250,7 +256,7 @@ impl TimelineContext<'_> {
         };
 
         self.wall = clock();
-        if !is_there {
+        if !has_arrived {
             if self.wall - self.timeline.progress_sent_ms >= PROGRESS_MS {
                 self.timeline.progress_sent_ms = self.wall;
                 self.send_history_view();
@@ -280,7 +286,7 @@ impl TimelineContext<'_> {
                 view.task = SeekTask::look_at(self.run, queued, self.wall);
                 continue;
             }
-            while task.seek.is_none() && !self.run.advance_to(task.target.1) {}
+            while task.seek.is_none() && !self.run.advance_to(task.target.at) {}
             self.finish_seek_phase();
         }
     }
@@ -290,20 +296,23 @@ impl TimelineContext<'_> {
     fn finish_seek_phase(&mut self) {
         let Some(view) = self.timeline.past_mut() else { return };
         let Some(task) = &mut view.task else { return };
-        let (branch, to) = task.target;
+        let Target { branch, at: to } = task.target;
 
         if let Some(seek) = task.seek.take() {
-            let then = seek.finish();
+            let cluster = seek.finish();
             let purpose = std::mem::replace(&mut task.purpose, SeekPurpose::Look);
             if let SeekPurpose::Undo(action) = purpose {
                 view.task = None;
-                return self.fork_without(&action, then);
+                return self.fork_without(&action, cluster);
             }
 
-            let Some(newest) = self.run.newest(branch) else { return view.task = None };
-            let left = newest.log()[then.log().len()..].iter().cloned().collect();
+            let Some(newest) = self.run.newest(branch) else {
+                view.task = None;
+                return;
+            };
+            let pending = newest.log()[cluster.log().len()..].iter().cloned().collect();
             let end = newest.now();
-            self.run.show(then, left, end);
+            self.run.show_copy(cluster, pending, end);
             view.branch = branch;
             if let SeekPurpose::TimeRange(range) = purpose {
                 self.run.views_mut().set_stretch(Some(range));
@@ -325,12 +334,12 @@ impl TimelineContext<'_> {
             let mut seconds_left = None;
             if let Some(task) = &view.task {
                 let reached = task.seek.as_ref().map_or(self.run.now(), SlicedSeek::now);
-                let done = history::progress(task.from, reached, task.target.1);
+                let done = history::progress(task.from, reached, task.target.at);
                 progress = Some(done);
                 seconds_left = task.seconds_left(done, self.timeline.progress_sent_ms);
             }
 
-            let (branch, at) = self.seek_target();
+            let Target { branch, at } = self.seek_target();
             let now = micros(self.run.live().now());
             Look { branch: branch.0, at: micros(at), now, progress, seconds_left }
         });

@@ -25,7 +25,9 @@ impl Frames {
     }
 
     pub(super) fn acknowledge(&mut self, seq: u32) {
-        self.is_in_flight &= seq != self.seq;
+        if seq == self.seq {
+            self.is_in_flight = false;
+        }
     }
 
     pub(super) fn ms_since_sent(&self, wall: f64) -> f64 {

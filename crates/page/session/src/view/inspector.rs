@@ -63,7 +63,8 @@ impl Inspector {
 
     /// Inspects the selected object. `problem` comes from [`Inspector::problem`].
     pub fn inspect(&self, problem: Option<&ObjectProblem>, run: &Run) -> Option<Inspection> {
-        let (key, cluster) = (self.selected.as_ref()?, run.cluster());
+        let key = self.selected.as_ref()?;
+        let cluster = run.cluster();
         let inspection = inspect_with(&ClusterSource(cluster), key, problem)?;
         let change = actions::cause_of(cluster, key);
         let mut inspection = Inspection { key: key.clone(), change, ..inspection };

@@ -116,12 +116,14 @@ impl ManifestPane {
         for place in objects.iter().take(DOCUMENTS_MAX) {
             manifest.documents.push(documents.document(place, &mut self.listings));
         }
-        self.listings.0.retain(|(key, _), _| manifest.documents.iter().any(|it| it.key == *key));
+        self.listings
+            .0
+            .retain(|(key, _), _| manifest.documents.iter().any(|document| document.key == *key));
 
         if self.query.has_editor {
             let mut namespace = subject.key.namespace.clone();
             if namespace.is_empty() {
-                namespace = cluster.terminal_context().1;
+                (_, namespace) = cluster.terminal_context();
             }
             manifest.editor_fields = editor::fields_of_file(&workspace.front(run).text, &namespace);
         }
@@ -130,22 +132,24 @@ impl ManifestPane {
 
     /// Chooses the object whose whole manifest is shown.
     fn subject(&self, run: &Run, view: View, drawn: &[&str]) -> Option<FieldRef> {
-        let exists = |key: &&str| place(run, key).is_some_and(|it| it.get(run.cluster()).is_some());
+        let exists =
+            |key: &&str| place(run, key).is_some_and(|place| place.get(run.cluster()).is_some());
         let selected = self.query.selected.as_deref().map(viewmodel::object_key_of);
         let selected = selected.as_deref().filter(exists);
 
         // These diagrams are about a namespace or the cluster, but explain objects of other kinds.
         let explained: &[&str] = match view {
-            View::NetworkPolicies => &["networkpolicy/"],
-            View::Rbac => &["rolebinding/", "clusterrolebinding/", "role/", "clusterrole/"],
+            View::NetworkPolicies => &["networkpolicy"],
+            View::Rbac => &["rolebinding", "clusterrolebinding", "role", "clusterrole"],
             _ => &[],
         };
         let subject = run.views().subject().map(Key::as_str);
         let blamed =
             if self.query.hides_causes { None } else { run.views().drawn(view).find_map(blamed) };
         let mut candidates = subject.into_iter().chain(blamed).chain(drawn.iter().copied());
-        let featured = candidates
-            .find(|key| explained.iter().any(|kind| key.starts_with(kind)) && exists(key));
+        let featured = candidates.find(|key| {
+            key.split_once('/').is_some_and(|(kind, _)| explained.contains(&kind)) && exists(key)
+        });
 
         let shown = run.views().shown(view);
 
@@ -198,7 +202,7 @@ impl Documents<'_> {
             if pair.from.object == self.subject.object() {
                 let ends = pair.to.iter().filter_map(|end| place(self.run, &end.object));
                 related.extend(ends.filter(|end| {
-                    end.get(cluster).is_some_and(|it| !editor::is_from_template(&it))
+                    end.get(cluster).is_some_and(|object| !editor::is_from_template(&object))
                 }));
             }
         }
@@ -209,7 +213,7 @@ impl Documents<'_> {
                 || self
                     .drawn
                     .iter()
-                    .any(|it| diagnosis::lookup::is_or_depends_on(cluster, it, place))
+                    .any(|object| diagnosis::lookup::is_or_depends_on(cluster, object, place))
         });
 
         let mut objects = Vec::from_iter(self.subject.get(cluster).map(|_| self.subject.clone()));
@@ -240,12 +244,17 @@ impl Documents<'_> {
             describe(&links::connecting(&listing.lines, &ends), place)
         };
 
-        let written = lines.len();
+        let written_count = lines.len();
         if let Some(object) = &object {
             if is_subject && self.query.shows_defaults {
                 lines.extend(describe(&listing.defaults(object), place));
             }
-            editor::link_copies(self.run.cluster(), object, self.drawn, &mut lines[..written]);
+            editor::link_copies(
+                self.run.cluster(),
+                object,
+                self.drawn,
+                &mut lines[..written_count],
+            );
         }
         links::link(&mut lines, &ends, self.query.preview.is_some());
 
@@ -254,7 +263,7 @@ impl Documents<'_> {
             kind: viewmodel::kind_of(place.kind),
             title: title(place),
             file: listing.file.clone(),
-            defaults: lines.split_off(written),
+            defaults: lines.split_off(written_count),
             lines,
             text: if is_subject { listing.text.clone() } else { None },
             has_hidden_values,

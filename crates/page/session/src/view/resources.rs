@@ -78,11 +78,15 @@ impl TableSource for ClusterTables<'_> {
     }
 
     fn changed(&self, kind: &'static KindInfo, since: i64) -> Option<Vec<Key>> {
-        let (mut keys, mut recorded) = (Vec::new(), 0);
+        let mut keys = Vec::new();
+        let mut recorded = 0;
         for write in self.0.server().writes().take_while(|write| write.revision > since) {
             recorded += 1;
-            keys.extend((write.kind.kind == kind.kind).then(|| write.key.clone()));
+            if write.kind.kind == kind.kind {
+                keys.push(write.key.clone());
+            }
         }
+
         // Events expire without a recorded write, and old writes are forgotten.
         let is_complete = match kind.kind {
             "Event" => since + recorded == self.revision(),
@@ -93,7 +97,13 @@ impl TableSource for ClusterTables<'_> {
 
     fn columns(&self, kind: &'static KindInfo) -> Vec<Column> {
         let columns = apiserver::table_columns(kind).into_iter();
-        columns.map(|c| Column { name: c.name, is_wide: c.is_wide, is_age: c.is_age }).collect()
+        columns
+            .map(|column| Column {
+                name: column.name,
+                is_wide: column.is_wide,
+                is_age: column.is_age,
+            })
+            .collect()
     }
 
     fn cells(&self, object: &Object) -> Vec<Str> {

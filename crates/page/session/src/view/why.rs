@@ -45,6 +45,7 @@ pub(crate) fn explain_value(
         causes.extend(rows);
     }
 
+    // A field that the simulator doesn't read may be the real cause.
     let assumptions = history::assumptions_behind(run.cluster(), &links).into_iter();
     let unread = assumptions.filter(|(_, message)| api::unread::is_message(message));
     causes.extend(unread.take(UNREAD_MAX).map(|(object, message)| Cause {
@@ -55,10 +56,9 @@ pub(crate) fn explain_value(
         decision: None,
     }));
 
-    let replay = match links.last().and_then(|link| link.end.as_ref()).map(|end| end.replay) {
-        Some(Replay::Confirmed) => t!("provenance-confirmed"),
-        _ => "",
-    };
+    let root_cause = links.last().and_then(|link| link.end.as_ref());
+    let is_confirmed = root_cause.is_some_and(|end| end.replay == Replay::Confirmed);
+    let replay = if is_confirmed { t!("provenance-confirmed") } else { "" };
     Ok(Written { key, value: title(run.cluster(), &place, first), causes, replay: replay.into() })
 }
 
@@ -84,66 +84,73 @@ fn locate(cluster: &Cluster, key: &str, value: &Value) -> Option<(String, String
 /// Names the field or object that was asked about. `first` is the start of its causal chain.
 fn title(cluster: &Cluster, asked: &FieldRef, first: &Link) -> String {
     let name = &asked.key.name;
-    let is_written = first.verb != "decide" && first.place.is_of(asked.kind, &asked.key);
+    let is_written = !first.is_decision() && first.place.is_of(asked.kind, &asked.key);
+    let is_about_object = asked.path.is_empty();
 
     // A link without a value doesn't mean a deletion: the creation of a healthy object has none,
     // and neither has a decision about a whole object.
+    if is_about_object && is_written && asked.get(cluster).is_none() {
+        return t!("provenance-title-deleted", name);
+    }
+    if is_about_object || (first.after.is_none() && !is_written) {
+        return t!("provenance-title-object", name);
+    }
+
+    let field = field_of(first);
     match &first.after {
-        _ if asked.path.is_empty() && is_written && asked.get(cluster).is_none() => {
-            t!("provenance-title-deleted", name)
-        }
-        _ if asked.path.is_empty() => t!("provenance-title-object", name),
-        None if !is_written => t!("provenance-title-object", name),
-        Some(after) if is_whole(after) => t!("provenance-title-whole", field = field_of(first)),
-        after => {
-            t!(
-                "provenance-title-value",
-                field = field_of(first),
-                value = shown_in(first, after.as_ref())
-            )
-        }
+        Some(after) if is_collection(after) => t!("provenance-title-whole", field),
+        after => t!("provenance-title-value", field, value = format_value(first, after.as_ref())),
     }
 }
 
 /// Formats one entry of the causal chain: its write, the decision behind it and, for the last entry,
-/// the root cause and the result of the replay without it.
+/// the root cause.
 fn rows_of(cluster: &Cluster, link: &Link) -> Vec<Cause> {
-    let mut rows = Vec::new();
-    let mut add = |at, text: String, said: String| {
-        let about = Some(key_of(link.place.kind, &link.place.key));
-        // An escape sequence could have split a Secret's value.
-        let plain = protocol::output::strip_sequences(&said);
-        let said = if plain == said {
-            said
-        } else {
-            diagnosis::hide_secrets(cluster, &plain, &link.place.key)
-        };
-        rows.push(Cause { at: micros(at), text, said, about, decision: None });
+    let change = describe_write(link);
+    let row = |text| Cause {
+        at: micros(link.at),
+        text,
+        said: String::new(),
+        about: Some(key_of(link.place.kind, &link.place.key)),
+        decision: None,
     };
 
-    let change = describe_write(link);
+    // Without a decision, the row of a root cause describes the write itself.
+    let has_root_cause = link.end.as_ref().is_some_and(|end| !end.act.is_causeless());
+    let mut rows = Vec::new();
     if let Some(observation) = &link.evidence {
-        if link.verb != "decide" && !link.place.path.steps().is_empty() {
-            add(link.at, change.clone(), String::new());
+        if !link.is_decision() && !link.place.path.steps().is_empty() {
+            rows.push(row(change.clone()));
         }
         let message = short(&Json::Str(observation.message.clone()), MESSAGE_MAX);
-        add(link.at, describe_observation(link, observation), message);
-        if !link.explanation.is_empty() {
-            add(link.at, link.explanation.clone(), String::new());
-        }
-    } else if link.end.as_ref().is_none_or(|end| end.act.is_causeless()) {
-        add(link.at, change.clone(), String::new());
-        if !link.explanation.is_empty() {
-            add(link.at, link.explanation.clone(), String::new());
-        }
+        let said = without_escapes(cluster, link, message);
+        rows.push(Cause { said, ..row(describe_observation(link, observation)) });
+    } else if !has_root_cause {
+        rows.push(row(change.clone()));
+    }
+    if !rows.is_empty() && !link.explanation.is_empty() {
+        rows.push(row(link.explanation.clone()));
     }
 
-    let Some(end) = &link.end else { return rows };
-    let Some(text) = describe_root_cause(link, &change) else { return rows };
-    let wrote_secret = link.place.kind.kind == "Secret";
-    let command = link.command().and_then(|number| quote(cluster, number, wrote_secret));
-    add(end.at, text, command.unwrap_or_default());
+    if let Some(end) = &link.end
+        && let Some(text) = describe_root_cause(link, &change)
+    {
+        let wrote_secret = link.place.kind.kind == "Secret";
+        let command = link.command().and_then(|number| quote(cluster, number, wrote_secret));
+        let said = without_escapes(cluster, link, command.unwrap_or_default());
+        rows.push(Cause { at: micros(end.at), said, ..row(text) });
+    }
     rows
+}
+
+/// Removes the terminal's escape sequences from a quotation. One of them could have split a Secret's
+/// value, so those values are hidden again.
+fn without_escapes(cluster: &Cluster, link: &Link, quotation: String) -> String {
+    let plain = protocol::output::strip_sequences(&quotation);
+    if plain == quotation {
+        return quotation;
+    }
+    diagnosis::hide_secrets(cluster, &plain, &link.place.key)
 }
 
 /// Describes what a component reported or waited for, or else what was diagnosed.
@@ -152,7 +159,7 @@ fn describe_observation(link: &Link, observation: &Observation) -> String {
     let object = format!("{} {}", link.place.kind.kind, link.place.key.name);
     if *is_reported {
         t!("provenance-decided", actor = who(by), reason, object)
-    } else if reason.as_str() == "Waiting" {
+    } else if observation.is_wait() {
         t!("provenance-waited", actor = who(by), object)
     } else {
         t!("provenance-diagnosed", reason, object)
@@ -183,45 +190,46 @@ fn describe_write(link: &Link) -> String {
     let place = &link.place;
     let object = format!("{} {}", place.kind.kind, place.key.name);
     // Avoid the sentence "kubectl set …", which would look like a command.
-    let actor = if link.who.starts_with("kubectl") {
+    let actor = if viewmodel::is_kubectl(&link.who) {
         t!("provenance-actor-command").into()
     } else {
         who(&link.who)
     };
-    let field = field_of(link);
-    let value = shown_in(link, link.after.as_ref());
 
+    let field = field_of(link);
+    if field.is_empty() {
+        return if link.is_creation() {
+            t!("provenance-created", actor, object)
+        } else if link.is_deletion() {
+            t!("provenance-deleted", actor, object)
+        } else {
+            t!("provenance-updated", actor, object)
+        };
+    }
+
+    let value = format_value(link, link.after.as_ref());
     match (&link.before, &link.after) {
-        _ if field.is_empty() => match link.verb {
-            "create" => t!("provenance-created", actor, object),
-            "delete" => t!("provenance-deleted", actor, object),
-            _ => t!("provenance-updated", actor, object),
-        },
-        (None, Some(after)) if link.verb == "create" && is_whole(after) => {
+        (None, Some(after)) if link.is_creation() && is_collection(after) => {
             t!("provenance-created-with-field", actor, object, field)
         }
-        (None, Some(_)) if link.verb == "create" => {
+        (None, Some(_)) if link.is_creation() => {
             t!("provenance-created-with-value", actor, object, field, value)
         }
         (Some(_), None) => t!("provenance-removed-field", actor, object, field),
-        (_, Some(after)) if is_whole(after) => t!("provenance-updated-field", actor, object, field),
+        (_, Some(after)) if is_collection(after) => {
+            t!("provenance-updated-field", actor, object, field)
+        }
         (None, None) => t!("provenance-left-unset", actor, object, field),
         (None, Some(_)) => t!("provenance-set", actor, object, field, value),
         (Some(before), Some(_)) => {
-            t!(
-                "provenance-changed",
-                actor,
-                object,
-                field,
-                value,
-                previous = shown_in(link, Some(before))
-            )
+            let previous = format_value(link, Some(before));
+            t!("provenance-changed", actor, object, field, value, previous)
         }
     }
 }
 
 /// Returns whether a value is an array or object, which is too long to quote.
-fn is_whole(value: &Json) -> bool {
+fn is_collection(value: &Json) -> bool {
     matches!(value, Json::Array(_) | Json::Object(_))
 }
 
@@ -248,6 +256,6 @@ fn field_of(link: &Link) -> String {
 }
 
 /// Formats a value of the link's field.
-fn shown_in(link: &Link, value: Option<&Json>) -> String {
+fn format_value(link: &Link, value: Option<&Json>) -> String {
     shown(link.place.kind.kind, &link.place.path.to_string(), value)
 }

@@ -3,6 +3,9 @@
 //! The draft of a file that is part of the run ends its log. What the user typed in any other file is
 //! attached, so that it's a draft again when the file opens, and stays out of later links.
 
+#[cfg(test)]
+mod tests;
+
 use base::{BTreeMap, BTreeSet, Instant, Str};
 use cluster::{Cluster, Command as Input, CommandOutcome, Entry, read_log, write_log};
 use i18n::t;

@@ -104,7 +104,7 @@ impl Replayer {
         {
             // A later command can repeat the change, as applying the same file does. And a whole
             // object has no value to compare.
-            let is_repeated = link.verb != "decide"
+            let is_repeated = !link.is_decision()
                 && !link.place.path.is_empty()
                 && value(&link.place, &fork) == value(&link.place, records.then());
             let proves_nothing =

@@ -23,10 +23,12 @@ const FAST: Speed = Speed::Times(64.0);
 /// The forecast for the current step.
 #[derive(Default)]
 pub(crate) struct Forecast {
-    /// The number of the log and the index of the step that the forecast is for.
-    step: (u32, usize),
+    /// The host's count of boots, which tells one log from another.
+    boots: u32,
+    /// The index of the step that the forecast is for.
+    step: usize,
     /// The length of the command log that it has seen.
-    commands: usize,
+    entry_count: usize,
     /// The copy that is running ahead, and when it started.
     running: Option<(Box<Rehearsal>, Instant)>,
     /// When the checks will pass.
@@ -54,22 +56,22 @@ impl Forecast {
             *self = Forecast::default();
             return;
         };
-        let step = (boots, session.at());
-        if self.step != step {
-            *self = Forecast { step, ..Forecast::default() };
+        let step = session.at();
+        if self.boots != boots || self.step != step {
+            *self = Forecast { boots, step, ..Forecast::default() };
         }
 
         let log = run.live().log();
         let is_due = log
             .last()
             .is_some_and(|last| last.at >= session.opened() && last.at + DELAY <= run.live().now());
-        if !is_due || log.len() == self.commands || run.is_fast_forwarding() {
+        if !is_due || log.len() == self.entry_count || run.is_fast_forwarding() {
             return;
         }
 
         // An exam doesn't say whether an answer is right.
         let is_exam = catalog::task_names().any(|name| session.scenario().name == name);
-        self.commands = log.len();
+        self.entry_count = log.len();
         if !is_exam && !run.is_large() {
             self.running = Some((Box::new(run.rehearse(session)), run.live().now()));
         }

@@ -57,9 +57,12 @@ pub(crate) fn reset(run: &Run) -> Option<StepLink> {
     let rewound =
         StepStart { log: log.cloned().collect(), at: session.opened(), is_rebuilt: false };
     let earlier_work = rewound.log.clone();
+
+    // Work in an earlier step may have made this one impossible.
     let is_broken =
         step > 0 && run.rehearse_from_step_start(session).is_some_and(|start| !start.is_solvable());
-    let start = is_broken.then(|| StepStart::rebuilt(session, step)).flatten().unwrap_or(rewound);
+    let rebuilt = if is_broken { StepStart::rebuilt(session, step) } else { None };
+    let start = rebuilt.unwrap_or(rewound);
 
     let mut progress = session.progress().at_start();
     progress.skipped.retain(|index| *index != step);
@@ -150,6 +153,8 @@ fn link_to(
         }),
         ..Share::new(run.origin().clone())
     };
+
+    // The other branches stay, but can't fork from a part of the log that is replaced.
     let mut branches = run.saved_branches(&link.log);
     if let Some(branches) = &mut branches {
         let mut entries = run.live().log().iter().enumerate();

@@ -47,14 +47,13 @@ impl Futures {
     }
 
     fn describe_side(&self, side: &Side, cluster: &Cluster) -> FutureSide {
-        let is_changed = side.has_change && self.shared_log.change().is_some();
         let (title, is_on) = match &self.step {
             Some(step) => {
                 let future = if side.has_change { &step.changed } else { &step.unchanged };
                 (future.title.as_str(), side.has_change != step.removes)
             }
             None if self.shared_log.change().is_none() => (t!("futures-no-change"), false),
-            None if is_changed => (t!("futures-with-change"), true),
+            None if side.has_change => (t!("futures-with-change"), true),
             None => (t!("futures-without-change"), false),
         };
 

@@ -23,7 +23,9 @@ impl SharedLog {
         change: Entry,
     ) -> Option<SharedLog> {
         if !has_change {
-            let replaced = index..index.checked_add(without_change(&change).iter().count())?;
+            // This side has a stand-in for the change, or no entry at all.
+            let stand_in_count = usize::from(without_change(&change).is_some());
+            let replaced = index..index.checked_add(stand_in_count)?;
             entries.get(replaced.clone())?;
             entries.splice(replaced, [change]);
         }
@@ -47,7 +49,7 @@ impl SharedLog {
 
     /// Appends the entries that a side's `log` has gained. Returns whether there were any.
     pub(super) fn extend_from(&mut self, log: &[Entry], has_change: bool) -> bool {
-        let known = self.entries.len() - self.left_out(has_change);
+        let known = self.entries.len() - self.missing_count(has_change);
         let fresh = log.get(known..).unwrap_or_default();
         self.entries.extend_from_slice(fresh);
         !fresh.is_empty()
@@ -69,11 +71,12 @@ impl SharedLog {
         has_change: bool,
     ) -> Vec<CommandOutcome> {
         let Some(index) = self.change else { return Vec::new() };
-        cluster.outcomes().into_iter().skip(index + 1 - self.left_out(has_change)).collect()
+        cluster.outcomes().into_iter().skip(index + 1 - self.missing_count(has_change)).collect()
     }
 
     /// Returns by how many entries a side's log is shorter.
-    fn left_out(&self, has_change: bool) -> usize {
-        usize::from(!has_change && self.change().is_some_and(|it| without_change(it).is_none()))
+    fn missing_count(&self, has_change: bool) -> usize {
+        let has_no_stand_in = |change| without_change(change).is_none();
+        usize::from(!has_change && self.change().is_some_and(has_no_stand_in))
     }
 }

@@ -11,8 +11,7 @@ use scenario::Share;
 
 use crate::credentials::NOTES_POINTER;
 use crate::run::Run;
-use crate::workspace::CourseFiles;
-use crate::workspace::Workspace;
+use crate::workspace::{CourseFiles, Workspace};
 
 /// The user's own Markdown file that the tutorial reader shows.
 pub(super) struct Notes {
@@ -58,7 +57,9 @@ impl Notes {
         let mut outcomes = share.outcomes.clone();
         let parts = self.parts.iter().map(|(path, text)| (path.as_str(), text.as_str()));
         let notes = [(self.path.as_str(), self.text.as_str()), (NOTES_POINTER, &self.path)];
+
         for (name, text) in parts.chain(notes) {
+            // Outcomes are matched with entries by position, so an incomplete list stays as it is.
             if outcomes.len() == log.len() {
                 outcomes.push(CommandOutcome { status: Some(0), objects: 0 });
             }

@@ -6,15 +6,14 @@ use std::path::Path;
 
 use cluster::Cluster;
 use protocol::{
-    AuthorCommand, Command, DraftSource, EditorReply, FileCommand, LinkCommand, LinkContents,
-    Message, Start, StoredFiles, TerminalCommand, TimeCommand, TutorialCommand,
+    AuthorCommand, Command, DraftSource, LinkCommand, Message, Start, StoredFiles, TerminalCommand,
+    TimeCommand, TutorialCommand,
 };
 use scenario::{TimelineEvent, catalog};
 
 use super::*;
 use crate::tests::classroom::submit;
 use crate::tests::page::Page;
-use crate::workspace::folder::Revision;
 
 const SECRET: &str = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n";
 
@@ -33,17 +32,17 @@ impl Page {
         *review
     }
 
-    fn link_export(&mut self) -> Export {
+    pub(crate) fn link_export(&mut self) -> Export {
         self.send(Command::Share { from_start: false });
         Export::Link(self.fragment.clone())
     }
-}
 
-fn with_folder(files: &[(&str, &str)]) -> Page {
-    let mut page = Page::with_files(Start::Default, StoredFiles::default());
-    page.drop_folder(files);
-    page.pass(300.0);
-    page
+    pub(crate) fn with_folder(files: &[(&str, &str)]) -> Page {
+        let mut page = Page::with_files(Start::Default, StoredFiles::default());
+        page.drop_folder(files);
+        page.pass(300.0);
+        page
+    }
 }
 
 fn recipient_of(link: String) -> Page {
@@ -175,7 +174,7 @@ fn no_export_has_a_credential_that_is_not_named() {
 
 #[test]
 fn a_short_credential_is_not_found_in_a_picture_by_chance() {
-    let mut page = with_folder(&[("a.yaml", "authToken: '-'\npassword: web\n")]);
+    let mut page = Page::with_folder(&[("a.yaml", "authToken: '-'\npassword: web\n")]);
     page.prints("wc app/a.yaml");
 
     let mut asks = |text| page.review(picture(text)).needs_consent();
@@ -185,7 +184,7 @@ fn a_short_credential_is_not_found_in_a_picture_by_chance() {
 
 #[test]
 fn a_run_file_names_the_credentials_of_other_branches_and_of_drafts() {
-    let mut page = with_folder(&[("a.txt", "")]);
+    let mut page = Page::with_folder(&[("a.txt", "")]);
     page.prints("kubectl create configmap a --from-literal=token=hunter2");
     page.send(Command::Time(TimeCommand::Undo));
     page.pass(500.0);
@@ -202,196 +201,6 @@ fn a_run_file_names_the_credentials_of_other_branches_and_of_drafts() {
     );
 }
 
-/// Returns the notices about left-out files, for the open run's file and for the stored run's.
-fn notices_of_saving(page: &mut Page) -> [String; 2] {
-    page.send(Command::Time(TimeCommand::Keep));
-    let stored = LinkCommand::Export(page.fragment.clone(), Box::new(page.stored_files.clone()));
-    [LinkCommand::Save, stored].map(|command| {
-        page.send(Command::Link(command));
-        std::mem::take(&mut page.notice)
-    })
-}
-
-#[test]
-fn a_run_file_is_never_said_to_lack_a_file_of_another_branch() {
-    let mut page = with_folder(&[("read.txt", "hunter2"), (".env", "A=1"), ("unread.txt", "")]);
-    let at = page.at;
-    page.pass(1_000.0);
-    page.prints("kubectl create configmap a --from-file=app/read.txt --from-file=e=app/.env");
-
-    page.send(Command::Time(TimeCommand::Go { branch: None, at }));
-    page.pass(500.0);
-    page.prints("kubectl create configmap b");
-    page.writes("app/.env", "A=2");
-
-    for notice in notices_of_saving(&mut page) {
-        assert!(page.saved.contains("hunter2") && !notice.contains("app/read.txt"), "{notice}");
-        assert!(notice.contains("than the editor: app/.env."), "{notice}");
-        assert!(notice.contains("no command has read them: app/unread.txt."), "{notice}");
-    }
-}
-
-#[test]
-fn a_file_that_was_applied_in_the_editor_is_not_called_left_out() {
-    let mut page = with_folder(&[("secret.yaml", SECRET), ("unread.txt", "")]);
-    page.send(Command::Apply { yaml: SECRET.into() });
-
-    let link = page.link_export();
-    let review = page.review(link);
-    assert_eq!(review.left_out, ["app/unread.txt"]);
-    assert_eq!(review.contents.unwrap().files, ["app/secret.yaml"]);
-
-    for notice in notices_of_saving(&mut page) {
-        assert!(notice.contains("read them: app/unread.txt."), "{notice}");
-    }
-}
-
-fn config_map(name: &str) -> String {
-    format!("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\ndata:\n  note: plan\n")
-}
-
-/// Checks that links and run files call only the `expected` files left out.
-#[track_caller]
-fn check_left_out(page: &mut Page, expected: &[&str]) {
-    page.pass(300.0);
-    let own = page.host.state.workspace.own_paths();
-    let link = page.link_export();
-    let notices = notices_of_saving(page);
-
-    for export in [link, Export::RunFile(page.saved.clone())] {
-        let is_link = matches!(export, Export::Link(_));
-        let review = page.review(export);
-        let LinkContents { files, credentials, .. } = review.contents.unwrap();
-        assert!(review.left_out.iter().all(|path| expected.contains(&path.as_str())));
-        assert!(!is_link || review.left_out == expected, "{:?}", review.left_out);
-        for path in own.iter().filter(|path| !expected.contains(&path.as_str())) {
-            assert!(files.contains(path) || credentials.contains(path), "{path}: {files:?}");
-        }
-    }
-    for notice in notices {
-        let absent = notice.split_once("lacks these files").map_or("", |(_, rest)| rest);
-        let mut named = own.iter().filter(|path| absent.contains(path.as_str()));
-        assert!(named.all(|path| expected.contains(&path.as_str())), "{notice}");
-    }
-}
-
-/// Applies a folder in the editor, with its file `open` in front.
-fn with_applied_folder(files: &[(&str, &str)], open: &str) -> Page {
-    let mut page = with_folder(files);
-    let rendered = page.host.state.workspace.render_folder(open, Revision::First, page.host.run());
-    let EditorReply::Rendered { yaml: Some(yaml), .. } = rendered else { panic!("{rendered:?}") };
-    page.send(Command::Apply { yaml });
-    page.until("the folder is applied", |page| {
-        !page.host.run().unwrap().cluster().has_running_commands()
-    });
-    assert!(page.prints("kubectl get cm -o yaml").contains("plan"));
-
-    let link = page.link_export();
-    assert!(!page.review(link).has_untraced_text);
-    page
-}
-
-#[test]
-fn an_applied_folder_is_not_called_left_out_even_after_an_edit() {
-    let (a, b) = (config_map("a"), config_map("b"));
-    let files = [("a.yaml", a.as_str()), ("b.yaml", &b), ("unread.txt", "")];
-    let mut page = with_applied_folder(&files, "app/a.yaml");
-    check_left_out(&mut page, &["app/unread.txt"]);
-
-    page.writes("app/b.yaml", "# Nothing\n");
-    check_left_out(&mut page, &["app/unread.txt"]);
-}
-
-#[test]
-fn the_inputs_of_an_applied_chart_are_not_called_left_out() {
-    let template = config_map("a").replace("plan", "{{ .Values.note }}");
-    let files = [
-        ("Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
-        ("templates/a.yaml", &template),
-        ("values.yaml", "note: none"),
-        ("values-dev.yaml", "note: dev"),
-        ("values-prod.yaml", "note: plan"),
-    ];
-    let mut page = with_applied_folder(&files, "app/values-prod.yaml");
-    check_left_out(&mut page, &["app/values-dev.yaml"]);
-}
-
-#[test]
-fn the_inputs_of_an_applied_kustomization_are_not_called_left_out() {
-    let component = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n\
-        secretGenerator: [{name: db, envs: [db.txt]}]";
-    let files = [
-        ("kustomization.yaml", "resources: [a.yaml]\ncomponents: [db]\nnamePrefix: x-"),
-        ("a.yaml", &config_map("a")),
-        ("db/kustomization.yaml", component),
-        ("db/db.txt", "A=hunter2"),
-        ("unread.txt", ""),
-    ];
-    let mut page = with_applied_folder(&files, "app/kustomization.yaml");
-    check_left_out(&mut page, &["app/unread.txt"]);
-}
-
-#[test]
-fn a_pasted_file_and_one_that_was_edited_after_apply_are_not_called_left_out() {
-    let mut page = with_folder(&[("pasted.yaml", &config_map("a")), ("unread.txt", "")]);
-    page.prints(&format!("kubectl apply -f - <<EOF\n{}EOF", config_map("a")));
-    page.file(FileCommand::Add { name: "b.yaml".into(), text: config_map("b") });
-    page.send(Command::Apply { yaml: config_map("b") });
-    page.writes("b.yaml", &config_map("b").replace("plan", "none"));
-    check_left_out(&mut page, &["app/unread.txt"]);
-}
-
-/// Checks that the review and the notices don't rule out that a link or run file has `path`.
-#[track_caller]
-fn check_left_out_unless_applied(page: &mut Page, path: &str) {
-    page.pass(300.0);
-    let link = page.link_export();
-    let review = page.review(link);
-    assert!(review.has_untraced_text && review.left_out.contains(&path.into()), "{review:?}");
-
-    for notice in notices_of_saving(page) {
-        let (_, paths) = notice.split_once("unless you applied them").expect(&notice);
-        assert!(paths.contains(path), "{notice}");
-    }
-}
-
-#[test]
-fn a_file_that_was_edited_beyond_recognition_may_have_been_applied() {
-    // A run file would have the draft if its name didn't suggest credentials.
-    let mut page = with_folder(&[(".env", &config_map("a"))]);
-    page.send(Command::Apply { yaml: config_map("a") });
-    page.writes("app/.env", "# Nothing\n");
-    check_left_out_unless_applied(&mut page, "app/.env");
-}
-
-#[test]
-fn the_values_of_a_chart_that_an_earlier_release_rendered_may_have_been_applied() {
-    let template = config_map("a").replace("plan", "{{ .Values.note }}");
-    for root in ["", "shop/"] {
-        let [chart, templates, values] =
-            ["Chart.yaml", "templates/a.yaml", "values.yaml"].map(|path| format!("{root}{path}"));
-        let mut page = with_folder(&[
-            (&chart, "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
-            (&templates, &template),
-            (&values, "{note: plan}"),
-        ]);
-        let yaml = format!("---\n# Source: shop/templates/a.yaml\n{}", config_map("a"));
-        page.send(Command::Apply { yaml });
-        check_left_out_unless_applied(&mut page, &format!("app/{values}"));
-    }
-}
-
-#[test]
-fn the_scenario_that_a_run_starts_with_is_not_called_left_out() {
-    let text = "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: lab}\nseed: 1\n";
-    let mut page = Page::with_files(Start::File(text.into()), StoredFiles::default());
-    page.file(FileCommand::Add {
-        name: "lab.yaml".into(),
-        text: text.replace("seed: 1", "seed: 2"),
-    });
-    check_left_out(&mut page, &[]);
-}
-
 #[test]
 fn a_download_is_listed_by_its_address() {
     let result = cluster::download::Downloaded::Bytes("a".into());
@@ -401,7 +210,7 @@ fn a_download_is_listed_by_its_address() {
 
 #[test]
 fn a_choice_about_another_runs_file_leaves_a_link_as_it_is() {
-    let mut page = with_folder(&[("a.txt", "")]);
+    let mut page = Page::with_folder(&[("a.txt", "")]);
     let link = page.link_export();
     let choices = LinkChoices { removed: vec!["other/.env".into()], has_notes: false };
     assert_eq!(page.review_with(link, choices).changed_link, None);
@@ -409,7 +218,7 @@ fn a_choice_about_another_runs_file_leaves_a_link_as_it_is() {
 
 #[test]
 fn downloaded_output_names_the_credentials_of_other_branches_and_its_own() {
-    let mut page = with_folder(&[("a.txt", "")]);
+    let mut page = Page::with_folder(&[("a.txt", "")]);
     page.prints("kubectl create secret generic a --from-literal=x=hunter2");
     page.send(Command::Time(TimeCommand::Undo));
     page.pass(500.0);
@@ -440,7 +249,7 @@ fn a_password_is_named_although_the_lesson_has_the_same_word() {
 
 #[test]
 fn hidden_input_is_named_even_if_it_is_an_example_password() {
-    let mut page = with_folder(&[("a.txt", "")]);
+    let mut page = Page::with_folder(&[("a.txt", "")]);
     page.run("read -s word");
     page.pass(200.0);
     page.send(Command::Terminal(TerminalCommand::Input { id: 1, text: "s3cret\n".into() }));
@@ -491,7 +300,7 @@ fn built_in_content_needs_no_consent() {
 
 #[test]
 fn a_mounted_file_can_be_taken_out_of_a_link() {
-    let mut page = with_folder(&[(".env", "DB_PASS=hunter2\n"), ("index.html", "Shop")]);
+    let mut page = Page::with_folder(&[(".env", "DB_PASS=hunter2\n"), ("index.html", "Shop")]);
     page.prints("docker run --rm -v $PWD/app:/w busybox ls /w");
     let link = page.link_export();
     assert!(page.review(link.clone()).needs_consent());
@@ -512,7 +321,7 @@ fn a_mounted_file_can_be_taken_out_of_a_link() {
 
 #[test]
 fn an_answer_opens_with_the_files_of_the_run_that_asked_and_of_no_other() {
-    let mut page = with_folder(&[("a.txt", "")]);
+    let mut page = Page::with_folder(&[("a.txt", "")]);
     page.prints("kubectl create configmap asked");
     page.writes("app/a.txt", "mine");
     page.send(Command::Link(LinkCommand::Ask { asks: "Why?".into(), about: None }));
@@ -521,7 +330,7 @@ fn an_answer_opens_with_the_files_of_the_run_that_asked_and_of_no_other() {
     colleague.prints("kubectl create configmap answered");
     colleague.send(Command::Link(LinkCommand::Answer { says: "So".into(), by: String::new() }));
 
-    let mut unrelated = with_folder(&[("a.txt", "mine")]);
+    let mut unrelated = Page::with_folder(&[("a.txt", "mine")]);
     for (page, has_file) in [(&mut page, true), (&mut unrelated, false)] {
         page.send(Command::Boot { start: Start::Share(colleague.fragment.clone()) });
         page.pass(2_000.0);
@@ -561,7 +370,8 @@ fn a_link_has_the_open_notes_on_request() {
 fn a_link_with_notes_has_the_scene_files_that_they_name() {
     let scene = include_str!("../../../../../../tests/compat/f14bd5c7/scenes/09-labels.yaml");
     let notes = "# Talk\n\n## Labels\n\n<!-- scene: my own.yaml/1-2 -->\n\nNot the scene n.yaml\n";
-    let mut page = with_folder(&[("Übung 1.md", notes), ("my own.yaml", scene), ("n.yaml", scene)]);
+    let mut page =
+        Page::with_folder(&[("Übung 1.md", notes), ("my own.yaml", scene), ("n.yaml", scene)]);
 
     let link = page.link_export();
     let review = page.review_with(link, LinkChoices { has_notes: true, ..Default::default() });
@@ -578,7 +388,7 @@ fn a_link_with_notes_has_the_scene_files_that_they_name() {
 #[test]
 fn a_link_with_a_deck_has_the_files_that_it_imports() {
     let scene = include_str!("../../../../../../tests/compat/f14bd5c7/scenes/09-labels.yaml");
-    let mut page = with_folder(&[
+    let mut page = Page::with_folder(&[
         ("slides.md", "# Talk\n\n---\nsrc: ./pages/more.md\n---\n"),
         ("pages/more.md", "# Imported\n\n<!-- scene: own.yaml -->\n\n<<< @/code.txt\n"),
         ("code.txt", "Quoted"),
@@ -605,7 +415,8 @@ fn check_shared_file(from_start: bool, choices: LinkChoices, expected: &[&str]) 
 
     let scene = include_str!("../../../../../../tests/compat/f14bd5c7/scenes/09-labels.yaml");
     let notes = "# Talk\n\n## Labels\n\n<!-- scene: own.yaml -->\n";
-    let mut page = with_folder(&[("talk.md", notes), ("own.yaml", scene), ("a.txt", "mark-read")]);
+    let mut page =
+        Page::with_folder(&[("talk.md", notes), ("own.yaml", scene), ("a.txt", "mark-read")]);
     page.prints("cat app/a.txt");
     page.prints("kubectl create configmap mark-undone");
     page.send(Command::Time(TimeCommand::Undo));
@@ -658,7 +469,7 @@ fn a_shared_file_follows_the_choices_for_the_link() {
 fn check_chart(value: &str, flags: &str, expected: &[&str]) {
     let template =
         format!("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  a: {value}\n");
-    let mut page = with_folder(&[
+    let mut page = Page::with_folder(&[
         ("Chart.yaml", "apiVersion: v2\nname: app\nversion: 1.0.0\n"),
         ("templates/a.yaml", &template),
         ("README.md", "# App"),

@@ -132,7 +132,7 @@ impl LivePage {
     fn draw(&mut self) -> bool {
         let LivePage { run, api, shown, inspector, .. } = self;
         api.keep_records(run.cluster());
-        run.keep_every_checkpoint();
+        run.take_checkpoint_as_if_open();
         run.drain();
 
         let (frames, _) = run.frame(run.past().live());

@@ -11,6 +11,8 @@ use crate::run::Run;
 
 /// How long after one of its writes a reconcile may end.
 const RECONCILE_MAX: Duration = Duration::secs(30);
+/// How long after reporting a new Pod's status a kubelet may take its first step.
+const FIRST_STEP_MAX: Duration = Duration::secs(1);
 
 /// Returns the decision that made a step's write. The run must display the time of that write.
 pub fn decision(run: &Run, inside: StopInside) -> Option<Arc<Decision>> {
@@ -25,22 +27,16 @@ pub fn decision(run: &Run, inside: StopInside) -> Option<Arc<Decision>> {
                 request.stages.revision.is_some() && request.stages.key == write.key
             }
             Report::EtcdWrite(stored) => {
-                stored.result.as_ref().is_ok_and(|it| it.revision == revision)
+                stored.result.as_ref().is_ok_and(|result| result.revision == revision)
             }
             Report::Reconciliation(reconciliation) => {
                 write.cause.actor == reconciliation.controller
                     && reconciliation
                         .writes()
-                        .any(|it| it.kind == write.kind && it.key == write.key)
+                        .any(|own| own.kind == write.kind && own.key == write.key)
             }
-            Report::Scheduling(cycle) => {
-                cycle.pod.metadata.name == write.key.name
-                    && cycle.pod.metadata.namespace == write.key.namespace
-            }
-            Report::PodStep(_, step) => {
-                step.pod.metadata.name == write.key.name
-                    && step.pod.metadata.namespace == write.key.namespace
-            }
+            Report::Scheduling(cycle) => api::Key::of(&cycle.pod.metadata) == write.key,
+            Report::PodStep(_, step) => api::Key::of(&step.pod.metadata) == write.key,
             Report::NetworkRequest(_) => false,
         }
     });
@@ -51,8 +47,7 @@ pub fn decision(run: &Run, inside: StopInside) -> Option<Arc<Decision>> {
     match view {
         View::Controllers | View::Cloud => coming(RECONCILE_MAX),
         View::ApiServer | View::Etcd => search(&query.clone().after(written)),
-        // A kubelet reports a new Pod's status before it takes its first step.
-        View::Kubelet => search(&query).or_else(|| coming(Duration::secs(1))),
+        View::Kubelet => search(&query).or_else(|| coming(FIRST_STEP_MAX)),
         _ => search(&query),
     }
 }

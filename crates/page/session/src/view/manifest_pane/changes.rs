@@ -38,7 +38,8 @@ impl LastChange {
         let written = last.map(|write| (write.revision, write.time));
         if written != self.written {
             self.written = written;
-            self.changes = last.map(|it| changes(cluster, it.cause.trigger)).unwrap_or_default();
+            self.changes =
+                last.map(|write| changes(cluster, write.cause.trigger)).unwrap_or_default();
             self.changes.retain(|change| change.before.is_some() && change.after.is_some());
         }
         &self.changes
@@ -96,22 +97,24 @@ fn changes(cluster: &Cluster, trigger: Trigger) -> Vec<Change> {
         by_object.entry((write.kind.kind, &write.key)).or_default().push(write);
     }
 
-    let change = |newest_first: &Vec<&WriteRecord>| {
-        let WriteRecord { kind, key, revision, .. } = newest_first.first()?;
-        // The record's version of the kind may not be the one that kubectl shows.
-        let place = FieldRef::read(cluster, &viewmodel::key_of(kind, key), "").ok()?;
-        let version = |revision: i64| {
-            let object =
-                cluster.server().get_at(place.kind, &key.namespace, &key.name, revision).ok()?;
-            let object = object.filter(|it| it.meta().deletion_timestamp.is_none());
-            Some(object.as_ref().map(Authored::of))
-        };
+    by_object.values().filter_map(|writes| change_of(cluster, writes)).collect()
+}
 
-        let before = version(newest_first.last()?.revision - 1)?;
-        let after = version(*revision)?;
-        let has_changed =
-            before.as_ref().map(|it| &it.fields) != after.as_ref().map(|it| &it.fields);
-        has_changed.then_some(Change { place, before, after })
+/// Returns the net effect of some writes to one object, which are listed newest first.
+fn change_of(cluster: &Cluster, writes: &[&WriteRecord]) -> Option<Change> {
+    let WriteRecord { kind, key, revision, .. } = writes.first()?;
+    // The record's version of the kind may not be the one that kubectl shows.
+    let place = FieldRef::read(cluster, &viewmodel::key_of(kind, key), "").ok()?;
+    let version_at = |revision: i64| {
+        let object =
+            cluster.server().get_at(place.kind, &key.namespace, &key.name, revision).ok()?;
+        let object = object.filter(|object| object.meta().deletion_timestamp.is_none());
+        Some(object.as_ref().map(Authored::of))
     };
-    by_object.values().filter_map(change).collect()
+
+    let before = version_at(writes.last()?.revision - 1)?;
+    let after = version_at(*revision)?;
+    let has_changed =
+        before.as_ref().map(|before| &before.fields) != after.as_ref().map(|after| &after.fields);
+    has_changed.then_some(Change { place, before, after })
 }

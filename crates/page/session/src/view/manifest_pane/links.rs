@@ -47,7 +47,7 @@ pub fn connecting(lines: &[Line], ends: &[End<'_>]) -> Vec<Line> {
         wanted.extend(showing(&paths, map));
     }
     editor::excerpt(lines, &|line| {
-        line.change.is_some() || !line.is_continuation && wanted.contains(&line.path.as_str())
+        line.change.is_some() || (!line.is_continuation && wanted.contains(&line.path.as_str()))
     })
 }
 
@@ -70,7 +70,7 @@ pub fn link(lines: &mut [ManifestLine], ends: &[End<'_>], is_preview: bool) {
         let mut pairs = Vec::new();
         for (end, shown) in ends.iter().zip(&shown) {
             let is_end = shown.contains(&line.path.as_str());
-            if is_end || is_map && Field::path_contains(&line.path, end.path) {
+            if is_end || (is_map && Field::path_contains(&line.path, end.path)) {
                 line.partners.extend_from_slice(end.partners);
                 pairs.push(end.pair);
             }
@@ -79,6 +79,7 @@ pub fn link(lines: &mut [ManifestLine], ends: &[End<'_>], is_preview: bool) {
             }
         }
 
+        // A line has one note, and that of a mismatch matters most.
         let pair = pairs.iter().find(|pair| pair.fit == Fit::Differs).or(pairs.first());
         if let Some(pair) = pair {
             line.about = format!("{} {}", line.about, pair.note).trim().into();

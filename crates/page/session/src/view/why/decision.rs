@@ -19,22 +19,28 @@ pub(super) fn behind(run: &Run, branch: BranchId, link: &Link) -> Option<Decisio
         return None;
     }
     let evidence = link.evidence.as_ref()?;
-    let view = match (evidence.by.as_str(), evidence.reason.as_str()) {
-        (_, "FailedScheduling") => View::Scheduler,
-        (_, "Waiting") => View::Controllers,
-        ("kubelet", _) => View::Kubelet,
-        _ => return None,
+    let view = if evidence.reason.as_str() == "FailedScheduling" {
+        View::Scheduler
+    } else if evidence.is_wait() {
+        View::Controllers
+    } else if evidence.by.as_str() == "kubelet" {
+        View::Kubelet
+    } else {
+        return None;
     };
 
-    let (key, actor) = (link.place.key.clone(), evidence.by.clone());
+    let key = link.place.key.clone();
+    let actor = evidence.by.clone();
     let query = Query::all(topic_of(view)).after(Position::start_of(link.at - LOOK_BACK));
     let query = if view == View::Controllers { query } else { query.failed() };
     let query = query.filter(format!("{actor} about {key}"), move |decision: &Decision| {
         match &decision.report {
             Report::Scheduling(cycle) => api::Key::of(&cycle.pod.metadata) == key,
             Report::PodStep(_, step) => api::Key::of(&step.pod.metadata) == key,
-            Report::Reconciliation(it) => {
-                it.key == key && actor == it.controller && !it.wait.is_empty()
+            Report::Reconciliation(reconciliation) => {
+                reconciliation.key == key
+                    && actor == reconciliation.controller
+                    && !reconciliation.wait.is_empty()
             }
             _ => false,
         }

@@ -322,7 +322,7 @@ fn a_link_is_named_for_each_credential_that_its_transcript_shows() {
 fn a_file_that_is_taken_out_of_a_link_is_not_in_its_transcript() {
     let create = "kubectl create secret generic s --from-env-file=app/.env";
     for reader in ["cat app/.env", "base64 app/.env", "kubectl get secret s -o yaml"] {
-        let mut page = with_folder(&[(".env", &format!("DB_PASS={VALUE}\n"))]);
+        let mut page = Page::with_folder(&[(".env", &format!("DB_PASS={VALUE}\n"))]);
         page.records(create);
         page.records(reader);
         let link = page.link_export();
@@ -430,7 +430,7 @@ fn taints_labels_flags_and_manifests_without_credentials_get_no_warning() {
     const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: secret-pod}\nspec:\n  \
         containers: [{name: a, image: nginx}]\n  volumes: [{name: a, secret: {secretName: db}}]\n";
 
-    let mut page = with_folder(&[("secret-reader.yaml", ROLE)]);
+    let mut page = Page::with_folder(&[("secret-reader.yaml", ROLE)]);
     let mut transcript = String::new();
     for line in [
         "kubectl taint nodes node-1 key1=value1:NoSchedule",
