@@ -131,15 +131,16 @@ scene:
       duration: 4s
       checks:
       - request: {get: "http://web/", from: client, times: 30, distinctPods: 3}
-    - text: Now there are [three rules](part/kube-proxy/node-1#rule-*), and each [Pod](pod/default/web-*) gets about a third of the connections.
+    - text: The client sends 300 requests, and the [three rules](part/kube-proxy/node-1#rule-*) give each [Pod](pod/default/web-*) about a third.
       passage: >-
         You scale to three [Pods](pod/default/web-*), and kube-proxy writes
         [three rules](part/kube-proxy/node-1#rule-*), which the kernel tries in order. The first takes a third of the
-        connections, the second takes half of the rest, and the last takes all that remain. Each Pod gets about the
-        same share.
-      show: [part/kube-proxy/node-1#kernel, pod/default/client]
-      point: "'1/3'"
-      duration: 3s
+        connections, the second takes half of the rest, and the last takes all that remain. After 300 more requests,
+        the counts beside the Pods are about the same.
+      show: [all]
+      timeline:
+      - {at: 500ms, run: "kubectl exec client -- sh -c 'for i in $(seq 300); do wget -qO /dev/null web; done'"}
+      duration: 6s
       checks:
       - request: {get: "http://web/", from: client, times: 30, distinctPods: 3}
     - prediction: ask

@@ -82,7 +82,7 @@ scene:
     A request is the CPU or memory that the scheduler counts for a container. A Pod fits on a node only if
     the sum of all requests does, however little the Pods really use. `1000m` is one CPU. The small Pod
     on this node is metrics-server, which supplies the numbers for `kubectl top`. In the diagram, a block is
-    a request, a dark line is the usage, and a dotted line is a limit.
+    a request, and its dark line is the usage. A dashed block is usage above a request.
 
     A container may use more than it requests while the node has some to spare. A limit is the most that it
     may use, and the Linux kernel enforces it. At its CPU limit, a container is throttled: it has to wait, so
@@ -190,7 +190,7 @@ scene:
       checks:
       - script: kubectl top pod api | grep -q ' 1000m'
     - prediction: ask
-      text: "The dark line shows that [api]('api') uses a whole CPU. What if you limit it to half a CPU?"
+      text: "With the dashed block, [api]('api') uses a whole CPU. What if you limit it to half a CPU?"
       show: [all]
   - name: Throttled
     text: At its CPU limit, api is throttled but keeps running.
@@ -225,7 +225,7 @@ scene:
         Memory is different, because a process can't get by on less by running more slowly. The shop's database
         [needs 400Mi]('400Mi'), but its manifest sets a [limit]('limits:' | 'memory:') of 256Mi.
       manifest: {file: db.yaml, lines: "9, 11-12, 16-17"}
-    - text: The node has memory free, but the kernel kills [db](pod/default/db) at its limit. OOM means out of memory.
+    - text: The node has memory free, but the kernel kills [db](pod/default/db) at its [limit](box 'limit 256'). OOM means out of memory.
       passage: >-
         When [`db`](pod/default/db) goes over its limit, the kernel kills it, although the node has plenty of memory
         free. The status is `OOMKilled`, for "out of memory". Every restart ends the same way until you raise the limit.

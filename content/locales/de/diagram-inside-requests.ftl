@@ -23,6 +23,10 @@ drawing-proxy-no = nein
 drawing-proxy-stale = DNAT, veraltet
 drawing-proxy-untried = ohne Regelprüfung
 drawing-proxy-unwritten = { $count } ohne Regel
+drawing-proxy-requests = { $count ->
+    [one] Anfrage
+   *[other] Anfragen
+}
 drawing-proxy-no-pods = Keine Endpunkte
 
 # The request path.

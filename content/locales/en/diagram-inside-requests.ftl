@@ -23,6 +23,10 @@ drawing-proxy-no = no
 drawing-proxy-stale = stale DNAT
 drawing-proxy-untried = no rule is tried
 drawing-proxy-unwritten = { $count } without a rule
+drawing-proxy-requests = { $count ->
+    [one] request
+   *[other] requests
+}
 drawing-proxy-no-pods = No endpoints
 
 # The request path.

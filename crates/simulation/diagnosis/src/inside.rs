@@ -89,6 +89,27 @@ impl<'a> RunningContainer<'a> {
         self.mounted(path).is_some_and(|(_, node)| node.is_some())
     }
 
+    /// Returns the paths of the files that the image is known to add to its base OS, in order.
+    pub fn image_paths(self) -> Vec<Str> {
+        let image = &self.container.set.image_context.image;
+        let mut paths: Vec<Str> = image.files.iter().map(|(path, _)| path.clone()).collect();
+
+        let built = image.built_files();
+        paths.extend(built.iter().filter(|(_, node)| is_file(node)).map(|(path, _)| path.clone()));
+        paths
+    }
+
+    /// Returns the paths of the files that the container has written outside its volumes, newest first.
+    pub fn written_paths(self) -> Vec<Str> {
+        // The layer starts with the files of a built image, which are older than the container.
+        let layer = self.container.files.iter();
+        let mut written: Vec<_> =
+            layer.filter(|(_, node)| is_file(node) && node.time >= self.started()).collect();
+
+        base::sort::by_key(&mut written, |(_, node)| std::cmp::Reverse(node.time));
+        written.into_iter().map(|(path, _)| path.clone()).collect()
+    }
+
     /// Returns what is at a path in a volume or the writable layer, leaving out the image's files.
     pub(crate) fn file(self, path: &str) -> Option<&'a Node> {
         let node = match self.mounted(path) {
@@ -180,6 +201,15 @@ impl<'a> RunningContainer<'a> {
         let disk = self.sandbox.disks.get(index).and_then(|name| self.machine.disk(name));
         disk.or(self.sandbox.volumes.get(index))
     }
+}
+
+/// Returns the host name of the registry that an image is pulled from, unless its name is invalid.
+pub fn registry_of(image: &str) -> Option<Str> {
+    Some(runtime::Reference::parse(image).ok()?.registry)
+}
+
+fn is_file(node: &Node) -> bool {
+    !node.is_dir() && node.kind != files::Kind::Gone
 }
 
 /// Returns the entries of a volume's top directory, or `None` if no Pod has used the volume. `node`

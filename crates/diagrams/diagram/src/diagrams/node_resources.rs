@@ -47,6 +47,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let (bars, pods_area) = place_bars(capacity, region.padded(PADDING, PADDING), pods.len());
     for bar in &bars {
         bar.draw(scene.painter(), &pods);
+        // A pending Pod's request needs the free space.
+        if pending.is_none() {
+            bar.draw_excess(scene.painter(), &pods);
+        }
     }
     if !region.is_compact() {
         let first = bars[0].area;

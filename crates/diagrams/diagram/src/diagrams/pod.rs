@@ -1,18 +1,19 @@
 //! Lays out the Pod diagram: the open Pod with its IP address, containers and volumes, and beside or
 //! below it a time panel with each container's history.
 
+mod container;
 mod history;
+mod layers;
 
 use std::cmp::Reverse;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::model::pod::{ContainerRole, PodDetail};
+use protocol::model::pod::PodDetail;
 use protocol::{Item, Kind, StatusIcon};
 
 use self::history::Lane;
 use super::area::{children, model};
-use super::containers::{notable_status, restart_button};
 use super::overflow::left_out;
 use super::severity;
 use crate::area::{Area, count_fitting};
@@ -20,19 +21,17 @@ use crate::board::Board;
 use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::{CONTROL_H, Heading, Look, PillStyle};
-use crate::style::{T12, T13, T15, T18, T20, T24, T28};
+use crate::shapes::{Heading, Look, PillStyle};
+use crate::style::{T12, T13, T15, T18};
 use crate::text::{fitting_style, width_of};
 
 /// Below this width, the time panel is below the Pod. If the height is low too, it's left out.
 const STACKED_BELOW_W: f64 = 520.0;
 const STACKED_FROM_H: f64 = 300.0;
 const POD_H_MIN: f64 = 150.0;
-/// The heights of a container: with one line, with its knob, with its role, and with its image.
+/// The heights of a container with one line, and with its knob.
 const ROW_H_MIN: f64 = 24.0;
 const ROW_H_KNOB: f64 = 34.0;
-const ROW_H_ROLE: f64 = 52.0;
-const ROW_H_TALL: f64 = 140.0;
 const ROW_GAP_MIN: f64 = 4.0;
 /// The distance between the containers that are only dots.
 const DOT_PITCH: f64 = 19.0;
@@ -63,6 +62,12 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         (area, None)
     };
 
+    let containers: Vec<_> = children(board, Some(&pod.key), Kind::Container).collect();
+    let pod_area = match containers[..] {
+        [only] => layers::draw_failed_pull(scene.painter(), pod_area, only),
+        _ => pod_area,
+    };
+
     let head_h = (pod_area.h * 0.18).clamp(42.0, 64.0);
     let padding = if pod_area.w < 480.0 { 10.0 } else { 18.0 };
     let body = scene.open_pod(pod, pod_area, head_h, PillStyle::default()).inset(padding);
@@ -77,9 +82,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     if let Some(panel) = panel {
         let lanes = rows.into_iter().map(|(container, row)| Lane::new(container, row)).collect();
-        match is_beside {
-            true => history::draw_beside(scene.painter(), panel, head_h, &detail, lanes),
-            false => history::draw_below(scene.painter(), panel, &detail, lanes),
+        if is_beside {
+            history::draw_beside(scene.painter(), panel, head_h, &detail, lanes);
+        } else {
+            history::draw_below(scene.painter(), panel, &detail, lanes);
         }
     }
     area.finish(scene, board, area.bottom())
@@ -101,9 +107,10 @@ fn draw_contents<'a>(
     let gap = (body.w * 0.055).clamp(10.0, 32.0);
     let side_w = (body.w * 0.2).max(66.0);
     let (address, rest) = body.split_left(side_w.max(width_of(&detail.ip, T12.bold()) + 8.0), gap);
-    let (shelf, column) = match volumes.is_empty() && detail.omitted.hidden == 0 {
-        true => (Area::default(), rest),
-        false => rest.split_right(side_w, gap + 4.0),
+    let (shelf, column) = if volumes.is_empty() && detail.omitted.hidden == 0 {
+        (Area::default(), rest)
+    } else {
+        rest.split_right(side_w, gap + 4.0)
     };
 
     let row_gap = (column.h / containers.len().max(1) as f64 / 8.0).clamp(ROW_GAP_MIN, 12.0);
@@ -116,7 +123,7 @@ fn draw_contents<'a>(
     for (container, row) in &rows {
         draw_wires(scene.painter(), (container, *row), address, &drawn);
         scene.object(container, *row, 9.0, &mut |painter, area| {
-            draw_container(painter, area, container)
+            container::draw(painter, area, container)
         });
     }
     rows
@@ -265,124 +272,7 @@ fn draw_wires(
     }
 }
 
-fn draw_container(painter: &mut Painter, area: Area, container: &Item) {
-    painter.inner_box(area, Look::of_problem(container.state.mark));
-
-    painter.shows_of(area, pod_of(container), &path_of(container));
-    let lane = model!(container, ContainerLane);
-    let [role, short_role] = match lane.role {
-        ContainerRole::Init => [t!("pod-label-init"), "Init"],
-        ContainerRole::Sidecar => [t!("pod-label-sidecar"), "Sidecar"],
-        ContainerRole::Application => [t!("pod-label-application"), "Container"],
-    };
-    let (_, inner) = area.split_left(if area.w < 220.0 { 7.0 } else { 13.0 }, 0.0);
-    let inner = Area { w: inner.w - if area.w < 220.0 { 4.0 } else { 8.0 }, ..inner };
-
-    if area.h >= ROW_H_TALL {
-        draw_tall(painter, area.inset(8.0), container, [role, short_role], &lane.image);
-    } else if area.h >= ROW_H_ROLE {
-        draw_with_role(painter, inner, container, [role, short_role]);
-    } else {
-        let caption = if lane.role == ContainerRole::Application { "" } else { short_role };
-        painter.container_row(inner, container, caption);
-    }
-}
-
-/// Draws a container's role or status above its name.
-fn draw_with_role(
-    painter: &mut Painter,
-    area: Area,
-    container: &Item,
-    [role, short_role]: [&str; 2],
-) {
-    const ICON: f64 = 20.0;
-    // The gap keeps a long caption off the Restart button.
-    let gap = (area.h - 60.0).clamp(0.0, 8.0);
-    let (caption, row) = area.centered(area.w, 62.0 + gap).padded(0.0, 2.0).split_top(16.0, gap);
-
-    // An init container runs only briefly, so show its status even while it runs.
-    let status = match model!(container, ContainerLane).role {
-        ContainerRole::Init => container.state.word.as_str(),
-        _ => notable_status(container),
-    };
-    let style = T13.ink(Look::of_problem(container.state.mark).ink());
-    let captions = match status {
-        "" => vec![role.to_owned(), short_role.to_owned()],
-        _ => vec![
-            format!("{role} · {status}"),
-            format!("{short_role} · {status}"),
-            status.to_owned(),
-        ],
-    };
-    let at = (caption.x, caption.center_y() + 2.0);
-    if !captions.iter().any(|text| painter.label_if_fits(at, caption.w, text, style)) {
-        painter.label_if_fits(at, caption.w, status, style.sized(T12));
-    }
-
-    let rest =
-        painter.restart_at_end(row, container, ICON + 6.0 + width_of(&container.label, T18.bold()));
-    let (icon, text) = rest.split_left(ICON, 5.0);
-    painter.mark(container.state.mark, icon.x, row.center_y() - ICON / 2.0, ICON);
-    let style = fitting_style(
-        &container.label,
-        text.w,
-        &[T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()],
-    );
-    painter.name((text.x, row.center_y()), text.w, &container.label, style);
-}
-
-/// Draws a container that has the Pod nearly to itself, centered and with its image.
-fn draw_tall(painter: &mut Painter, area: Area, container: &Item, roles: [&str; 2], image: &str) {
-    const ICON: f64 = 22.0;
-    let button = restart_button(container);
-    let button_h = if button.width() > 0.0 { CONTROL_H + 8.0 } else { 0.0 };
-    let (button_area, text) =
-        area.centered(area.w, 112.0 + button_h).padded(0.0, 4.0).split_bottom(button_h, 0.0);
-    let lines = text.rows(&[1.0, 1.7, 1.0, 1.0], 0.0);
-    let middle = |line: usize| (area.center_x(), lines[line].center_y());
-
-    let _ = roles
-        .iter()
-        .any(|role| painter.label_if_fits(middle(0), area.w, role, T13.quiet().centered()));
-
-    let name_w = area.w - ICON - 6.0;
-    let style = fitting_style(
-        &container.label,
-        name_w,
-        &[T28.bold(), T24.bold(), T18.bold(), T15.bold(), T13.bold()],
-    );
-    let title = lines[1].centered(ICON + 6.0 + width_of(&container.label, style), ICON);
-    painter.mark(container.state.mark, title.x, title.y, ICON);
-    painter.name((title.x + ICON + 6.0, title.center_y()), name_w, &container.label, style);
-
-    painter.shows_of(lines[2], pod_of(container), &format!("{}.image", path_of(container)));
-    let image = image.rsplit('/').next().unwrap_or(image);
-    painter.name(
-        middle(2),
-        area.w,
-        image,
-        fitting_style(
-            image,
-            area.w,
-            &[T13.mono().quiet().centered(), T12.mono().quiet().centered()],
-        ),
-    );
-    let style = T13.centered().ink(Look::of_problem(container.state.mark).ink());
-    painter.label(middle(3), area.w, &container.state.word, style);
-    painter.control(button_area.centered(button.width(), button_h).moved(0.0, 4.0), &button);
-}
-
 /// Returns the key of the Pod that a container or a volume belongs to.
 fn pod_of(part: &Item) -> &str {
     part.parent.as_deref().unwrap_or_default()
-}
-
-/// Returns the path of a container in its Pod.
-fn path_of(container: &Item) -> String {
-    match model!(container, ContainerLane).role {
-        ContainerRole::Application => format!("spec.containers[{}]", container.name),
-        ContainerRole::Init | ContainerRole::Sidecar => {
-            format!("spec.initContainers[{}]", container.name)
-        }
-    }
 }

@@ -1,7 +1,7 @@
 //! The node resources diagram: the requests, limits and usage of a node's Pods, and a pending Pod
 //! that doesn't fit.
 
-use api::core::v1::{Node, Pod};
+use api::core::v1::{ContainerStatus, Node, Pod};
 use api::quantity::Quantity;
 use i18n::t;
 use protocol::model::node_resources::{Capacity, Demand, NodeCapacity, PodResources};
@@ -19,51 +19,75 @@ const PODS_MAX: usize = 250;
 /// The number of bytes in a GiB.
 const GIB: f64 = 1_073_741_824.0;
 
+/// An amount of each resource.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Amounts {
+    cpu_millis: u64,
+    memory_bytes: u64,
+}
+
+impl Amounts {
+    fn of_list(list: &api::Map<Quantity>) -> Amounts {
+        Amounts {
+            cpu_millis: list.get("cpu").map_or(0, milli),
+            memory_bytes: list.get("memory").map_or(0, bytes),
+        }
+    }
+
+    fn of_usage(usage: &Usage) -> Amounts {
+        Amounts { cpu_millis: usage.cpu, memory_bytes: usage.memory }
+    }
+
+    fn requested_by(pod: &Pod) -> Amounts {
+        let (requests, _) = api::quota::pod_totals(&pod.spec);
+        Amounts::of_list(&requests)
+    }
+
+    fn plus(self, other: Amounts) -> Amounts {
+        Amounts {
+            cpu_millis: self.cpu_millis.saturating_add(other.cpu_millis),
+            memory_bytes: self.memory_bytes.saturating_add(other.memory_bytes),
+        }
+    }
+
+    /// Subtracts each resource, down to 0.
+    fn minus(self, other: Amounts) -> Amounts {
+        Amounts {
+            cpu_millis: self.cpu_millis.saturating_sub(other.cpu_millis),
+            memory_bytes: self.memory_bytes.saturating_sub(other.memory_bytes),
+        }
+    }
+}
+
 /// Builds the items and summary of the node resources diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let world = cx.world;
     let name = &cx.about.key.name;
     let Some(node) = world.get::<Node>(&cx.about.key) else { return DiagramContent::default() };
+
     let mut head = of_object(node, &cx.about.key);
     head.state = node_state(node, world.infra.machine(name).powered);
     head.handles.push(handles::cordon(node));
 
-    let allocatable =
-        |resource: &str| node.status.allocatable.get(resource).cloned().unwrap_or_default();
-    let cpu = milli(&allocatable("cpu"));
-    let memory = bytes(&allocatable("memory"));
-    let mut items = Vec::new();
     let usage = cx.facts.usage(name);
-    let mut requested = (0_u64, 0_u64);
+    let mut items = Vec::new();
+    let mut requested = Amounts::default();
     let mut without_requests = 0;
-    for (key, pod) in world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name == *name) {
-        if pod.has_finished() {
+    for (key, pod) in world.all::<Pod>() {
+        if pod.spec.node_name != *name || pod.has_finished() {
             continue;
         }
-        let request = requests(pod);
-        requested = (requested.0.saturating_add(request.0), requested.1.saturating_add(request.1));
-        without_requests += usize::from(request == (0, 0));
+        let request = Amounts::requested_by(pod);
+        requested = requested.plus(request);
+        without_requests += usize::from(request == Amounts::default());
         items.push(Item { parent: Some(head.key.clone()), ..pod_item(usage.get(key), pod, None) });
     }
 
-    let used = usage
-        .values()
-        .fold((0, 0), |sum, pod_usage| (sum.0 + pod_usage.cpu, sum.1 + pod_usage.memory));
-    let resources = [
-        capacity((cpu, requested.0), short_cores, |total| {
-            t!("node-resources-view-cpu", total, used = short_cores(used.0))
-        }),
-        capacity((memory, requested.1), gib_of, |total| {
-            t!("node-resources-view-memory", total, used = gib_of(used.1))
-        }),
-    ];
+    let allocatable = Amounts::of_list(&node.status.allocatable);
+    let used = usage.values().map(Amounts::of_usage).fold(Amounts::default(), Amounts::plus);
+    let resources = capacities(allocatable, requested, used);
     for (name, resource) in resource_names().into_iter().zip(&resources) {
-        head.gauges.push(gauge(
-            name,
-            resource.requested,
-            resource.allocatable,
-            resource.caption.clone(),
-        ));
+        head.gauges.push(gauge(name, resource));
         head.facts.push(fact(&t!("node-resources-view-fact-free", name), resource.free.as_str()));
     }
 
@@ -73,23 +97,17 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let is_cordoned = node.spec.unschedulable;
     head.model = Model::NodeCapacity(Box::new(NodeCapacity { resources, is_cordoned, omitted }));
 
-    let free = (cpu.saturating_sub(requested.0), memory.saturating_sub(requested.1));
+    let free = allocatable.minus(requested);
     let mut waiting = world.all::<Pod>().filter(|(_, pod)| pod.spec.node_name.is_empty());
-    items.extend(waiting.find_map(|(_, pod)| {
-        let (index, amount) = match requests(pod) {
-            (cpu, _) if cpu > free.0 => (0, short_cores(cpu - free.0)),
-            (_, memory) if memory > free.1 => (1, gib_of(memory - free.1)),
-            _ => return None,
-        };
-        Some(pod_item(None, pod, Some((index, t!("node-resources-view-over", amount)))))
-    }));
+    items.extend(waiting.find_map(|(_, pod)| too_large_pod(pod, free)));
 
+    let (cpu, memory) = (cores_of(free.cpu_millis), gib_of(free.memory_bytes));
     let answer = overview::of_node(world, node).unwrap_or_else(|| Answer {
         why: match without_requests {
             0 => String::new(),
             count => t!("node-resources-view-no-requests", count),
         },
-        ..says(t!("summary-node-free", cpu = cores_of(free.0), memory = gib_of(free.1), name))
+        ..says(t!("summary-node-free", cpu, memory, name))
     });
 
     items.insert(0, head);
@@ -108,53 +126,97 @@ fn resource_names() -> [&'static str; 2] {
     ["CPU", t!("cluster-view-memory")]
 }
 
-/// Describes one resource of the node. `caption` gets the formatted allocatable amount.
-fn capacity(
-    (allocatable, requested): (u64, u64),
-    format: fn(u64) -> String,
-    caption: impl Fn(String) -> String,
-) -> Capacity {
-    let (caption, free) =
-        (caption(format(allocatable)), format(allocatable.saturating_sub(requested)));
-    Capacity { allocatable, requested, caption, free }
+/// Describes the node's CPU and its memory.
+fn capacities(allocatable: Amounts, requested: Amounts, used: Amounts) -> [Capacity; 2] {
+    let free = allocatable.minus(requested);
+    let cpu = Capacity {
+        allocatable: allocatable.cpu_millis,
+        requested: requested.cpu_millis,
+        caption: t!(
+            "node-resources-view-cpu",
+            total = short_cores(allocatable.cpu_millis),
+            used = short_cores(used.cpu_millis)
+        ),
+        free: short_cores(free.cpu_millis),
+    };
+    let memory = Capacity {
+        allocatable: allocatable.memory_bytes,
+        requested: requested.memory_bytes,
+        caption: t!(
+            "node-resources-view-memory",
+            total = gib_of(allocatable.memory_bytes),
+            used = gib_of(used.memory_bytes)
+        ),
+        free: gib_of(free.memory_bytes),
+    };
+    [cpu, memory]
 }
 
-/// Returns the CPU in millicores and the memory in bytes of a list of resources.
-fn amounts(list: &api::Map<Quantity>) -> (u64, u64) {
-    (list.get("cpu").map_or(0, milli), list.get("memory").map_or(0, bytes))
-}
-
-fn requests(pod: &Pod) -> (u64, u64) {
-    amounts(&api::quota::pod_totals(&pod.spec).0)
+/// Returns the item of a pending Pod, if its requests exceed what is free.
+fn too_large_pod(pod: &Pod, free: Amounts) -> Option<Item> {
+    let missing = Amounts::requested_by(pod).minus(free);
+    let (index, amount) = if missing.cpu_millis > 0 {
+        (0, short_cores(missing.cpu_millis))
+    } else if missing.memory_bytes > 0 {
+        (1, gib_of(missing.memory_bytes))
+    } else {
+        return None;
+    };
+    Some(pod_item(None, pod, Some((index, t!("node-resources-view-over", amount)))))
 }
 
 /// Returns a Pod's item, with its requests, limits and usage.
 fn pod_item(usage: Option<&Usage>, pod: &Pod, shortage: Option<(u8, String)>) -> Item {
     let (requests, limits) = api::quota::pod_totals(&pod.spec);
-    let (request, limit, usage) =
-        (amounts(&requests), amounts(&limits), usage.copied().unwrap_or_default());
+    let request = Amounts::of_list(&requests);
+    let limit = Amounts::of_list(&limits);
+    let used = usage.map(Amounts::of_usage).unwrap_or_default();
     let resources = [
-        Demand { request: request.0, limit: limit.0, used: usage.cpu, text: cores_of(request.0) },
-        Demand { request: request.1, limit: limit.1, used: usage.memory, text: gib_of(request.1) },
+        demand(request.cpu_millis, limit.cpu_millis, used.cpu_millis, cores_of),
+        demand(request.memory_bytes, limit.memory_bytes, used.memory_bytes, gib_of),
     ];
+
     let mut item = of_pod(pod);
-    let used = [cores_of(usage.cpu), gib_of(usage.memory)];
+    let used = [cores_of(used.cpu_millis), gib_of(used.memory_bytes)];
     for ((name, resource), used) in resource_names().into_iter().zip(&resources).zip(used) {
-        item.facts
-            .push(fact(name, t!("node-resources-view-fact-pod", request = resource.text, used)));
+        let text = t!("node-resources-view-fact-pod", request = resource.text, used);
+        item.facts.push(fact(name, text));
     }
     if let Some((index, text)) = &shortage {
         item.facts.push(fact(resource_names()[usize::from(*index)], text.as_str()));
     }
-    let (workload, oom_killed) =
-        (crate::item::workload_name(pod).to_owned(), item.state.word == "OOMKilled");
-    let system = is_system(&item.namespace);
-    let model = PodResources { resources, workload, system, oom_killed, shortage };
+
+    let model = PodResources {
+        resources,
+        workload: crate::item::workload_name(pod).to_owned(),
+        system: is_system(&item.namespace),
+        oom_killed: pod.statuses().any(is_oom_killed),
+        shortage,
+    };
     Item { model: Model::PodResources(model), ..item }
 }
 
-fn gauge(name: &str, value: u64, max: u64, text: String) -> Gauge {
-    Gauge { name: name.into(), value, max, text }
+fn demand(request: u64, limit: u64, used: u64, format: fn(u64) -> String) -> Demand {
+    let format_if_any = |amount| if amount == 0 { String::new() } else { format(amount) };
+    Demand {
+        request,
+        limit,
+        used,
+        text: format(request),
+        limit_text: format_if_any(limit),
+        excess_text: format_if_any(used.saturating_sub(request)),
+    }
+}
+
+/// Returns whether a container was OOMKilled, and hasn't started again.
+fn is_oom_killed(status: &ContainerStatus) -> bool {
+    let state = if status.state.waiting.is_some() { &status.last_state } else { &status.state };
+    state.terminated.as_ref().is_some_and(|ended| ended.reason == "OOMKilled")
+}
+
+fn gauge(name: &str, resource: &Capacity) -> Gauge {
+    let Capacity { allocatable, requested, caption, .. } = resource;
+    Gauge { name: name.into(), value: *requested, max: *allocatable, text: caption.clone() }
 }
 
 pub(super) fn short_cores(milli: u64) -> String {

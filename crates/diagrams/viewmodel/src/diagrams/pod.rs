@@ -5,18 +5,21 @@ pub(super) mod history;
 pub(super) mod summary;
 
 use api::core::v1::{Container, Pod, Volume};
+use base::Str;
 use i18n::t;
-use protocol::model::pod::{ContainerLane, ContainerRole, PodDetail};
+use protocol::model::pod::{ContainerFiles, ContainerLane, ContainerRole, FileNames, PodDetail};
 use protocol::{Edge, Item, Kind, Model, StatusIcon, TimeRange};
 
 use super::bounded::{keep_items, none_of};
-use super::containers::{container_item, containers_of, role_of};
+use super::containers::{container_item, containers_of, role_of, status_of};
 use super::{DiagramContent, DiagramContext};
 use crate::changes::micros;
 use crate::item::{fact, of_pod, plain, state};
 
 /// The maximum number of containers, and of volumes, that are sent.
 const LANES_MAX: usize = 40;
+/// The maximum number of file names that are sent for an image, and for a writable layer.
+const FILES_MAX: usize = 4;
 
 /// Builds the items and summary of the Pod diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
@@ -78,8 +81,41 @@ fn lane(cx: &DiagramContext<'_>, pod: &Pod, container: &Container, pod_key: &str
         item.edges.push(Edge { to, word: mount.mount_path.to_string(), live: true });
     }
 
-    let image = container.image.to_string();
-    Item { model: Model::ContainerLane(ContainerLane { role, image, probes }), ..item }
+    let model = ContainerLane {
+        role,
+        image: container.image.to_string(),
+        probes,
+        files: files(cx, pod, container),
+        failed_registry: failed_registry(pod, container),
+    };
+    Item { model: Model::ContainerLane(model), ..item }
+}
+
+/// Returns the files of a Pod's only container. Several containers leave no space to draw them.
+fn files(cx: &DiagramContext<'_>, pod: &Pod, container: &Container) -> Option<ContainerFiles> {
+    if containers_of(pod).count() > 1 {
+        return None;
+    }
+
+    let running = cx.facts.container(pod, &container.name)?;
+    Some(ContainerFiles {
+        of_image: file_names(&running.image_paths()),
+        written: file_names(&running.written_paths()),
+    })
+}
+
+fn file_names(paths: &[Str]) -> FileNames {
+    let names = paths.iter().map(|path| base::path::base_name(path).to_owned());
+    FileNames { first: names.take(FILES_MAX).collect(), count: paths.len() as u32 }
+}
+
+/// Returns the registry from which the kubelet has failed to pull a container's image.
+fn failed_registry(pod: &Pod, container: &Container) -> Option<String> {
+    let waiting = status_of(pod, container)?.state.waiting.as_ref()?;
+    if !matches!(&*waiting.reason, "ErrImagePull" | "ImagePullBackOff") {
+        return None;
+    }
+    Some(diagnosis::inside::registry_of(&container.image)?.to_string())
 }
 
 /// Returns whether a volume holds the ServiceAccount token, which nearly every Pod has.

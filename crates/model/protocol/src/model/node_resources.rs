@@ -37,7 +37,7 @@ pub struct PodResources {
     pub workload: String,
     /// Whether it belongs to Kubernetes or an add-on, and is therefore muted.
     pub system: bool,
-    /// Whether a container exceeded its memory limit.
+    /// Whether a container was OOMKilled, and hasn't started again.
     pub oom_killed: bool,
     /// For a pending Pod, the index of the resource that is short, and the formatted shortfall.
     pub shortage: Option<(u8, String)>,
@@ -54,4 +54,8 @@ pub struct Demand {
     pub used: u64,
     /// The request, formatted.
     pub text: String,
+    /// The limit, formatted. Empty if there is none.
+    pub limit_text: String,
+    /// The usage above the request, formatted. Empty if there is none.
+    pub excess_text: String,
 }

@@ -38,6 +38,28 @@ pub struct ContainerLane {
     pub image: String,
     /// Its probes.
     pub probes: Vec<ProbeRow>,
+    /// Its files, if it's running and is its Pod's only container.
+    pub files: Option<ContainerFiles>,
+    /// The registry from which the kubelet has failed to pull its image.
+    pub failed_registry: Option<String>,
+}
+
+/// The files of a running container, apart from its volumes and its base OS.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ContainerFiles {
+    /// The files that its image is known to have.
+    pub of_image: FileNames,
+    /// The files that it has written, starting with the newest.
+    pub written: FileNames,
+}
+
+/// The start of a list of files.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FileNames {
+    /// The names of the first files, without their directories.
+    pub first: Vec<String>,
+    /// The length of the whole list.
+    pub count: u32,
 }
 
 /// When a container starts, and whether it keeps running.

@@ -71,9 +71,10 @@ fn draw_node_name(scene: &mut Scene, board: &Board, key: &str, area: Area) {
 /// Draws the client, Send, and the arrow to the packet.
 fn draw_client(scene: &mut Scene, board: &Board, kernel: &Kernel, plan: &Plan, packet: Area) {
     let Some(client) = board.item(&kernel.client) else { return };
-    let pill = match plan.is_stacked {
-        true => plan.client,
-        false => Area { y: packet.center_y() - plan.client.h / 2.0, ..plan.client },
+    let pill = if plan.is_stacked {
+        plan.client
+    } else {
+        Area { y: packet.center_y() - plan.client.h / 2.0, ..plan.client }
     };
 
     if client.kind == Kind::Pod {
@@ -86,18 +87,20 @@ fn draw_client(scene: &mut Scene, board: &Board, kernel: &Kernel, plan: &Plan, p
         });
     }
 
-    let wire = match plan.is_stacked {
-        true => [(pill.center_x(), pill.bottom()), (pill.center_x(), packet.y)],
-        false => [(pill.right(), pill.center_y()), (packet.x, pill.center_y())],
+    let wire = if plan.is_stacked {
+        [(pill.center_x(), pill.bottom()), (pill.center_x(), packet.y)]
+    } else {
+        [(pill.right(), pill.center_y()), (packet.x, pill.center_y())]
     };
     Rules::draw_wire(scene.painter(), &wire, kernel.packet.as_ref().map(|_| rules::STEP_PACKET));
 
     let Some(send) = client.handle(HandleKind::Send) else { return };
     let label = t!("drawing-request-send");
     let (w, h) = (small_button_width(label, 26.0), 26.0);
-    let button = match plan.is_stacked {
-        true => Area { x: pill.right() + 6.0, y: pill.center_y() - h / 2.0, w, h },
-        false => Area { x: pill.center_x() - w / 2.0, y: pill.y - h - 30.0, w, h },
+    let button = if plan.is_stacked {
+        Area { x: pill.right() + 6.0, y: pill.center_y() - h / 2.0, w, h }
+    } else {
+        Area { x: pill.center_x() - w / 2.0, y: pill.y - h - 30.0, w, h }
     };
     scene.painter().small_button(button, label, Some(send));
     if !plan.is_stacked {

@@ -101,6 +101,8 @@ pub struct Backend {
     pub label: String,
     /// Whether the Pod has that label.
     pub has_label: bool,
+    /// The recent requests that it has received through the Service, from Pods on any node.
+    pub requests: u32,
 }
 
 /// The first packet of a request.

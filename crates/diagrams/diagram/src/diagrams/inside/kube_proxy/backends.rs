@@ -10,10 +10,11 @@ use super::rules::STEP_ARRIVAL;
 use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::inside::requests::draw_pod;
+use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{ChipFill, Look, PillStyle, REGION_RADIUS};
-use crate::style::{Ink, T12, T13};
-use crate::text::width_of;
+use crate::style::{Ink, T12, T13, T24};
+use crate::text::{fitting_style, width_of};
 
 /// The number of places in the column.
 const PLACES: usize = 3;
@@ -26,6 +27,8 @@ pub struct Slot<'a> {
     backend: &'a Backend,
     /// The Pod's pill.
     pub pill: Area,
+    /// The place of its count of requests, if that has a column.
+    count: Option<Area>,
 }
 
 /// Draws the node boxes. Returns the places of the rules' Pods, then of those without a rule.
@@ -83,7 +86,9 @@ pub fn draw_trays<'a>(
     let slot = |(backend, place): (&'a Backend, Area)| {
         let free = place.below(place.y + NAME_H + CHIP_H + 1.0);
         let h = (free.h - GAP).clamp(36.0, 46.0);
-        Slot { backend, pill: Area { y: free.y + (free.h - GAP - h) / 2.0, h, ..free.inset(GAP) } }
+        let row = Area { y: free.y + (free.h - GAP - h) / 2.0, h, ..free.inset(GAP) };
+        let (count, pill) = row.split_right(plan.counts_w, 0.0);
+        Slot { backend, pill, count: (count.w > 0.0).then_some(count) }
     };
     placed.into_iter().map(slot).collect()
 }
@@ -99,12 +104,13 @@ pub fn draw(scene: &mut Scene, board: &Board, kernel: &Kernel, slots: &[Slot<'_>
             }
             _ => draw_backend(scene, board, slot, None),
         }
-        draw_label(scene, board, slot);
+        let chip_x = draw_label(scene, board, slot).map_or(slot.pill.right(), |chip| chip.x);
+        draw_count(scene.painter(), slot, chip_x);
     }
 }
 
 fn draw_backend(scene: &mut Scene, board: &Board, slot: &Slot<'_>, look: Option<Look>) {
-    let Slot { backend, pill } = *slot;
+    let Slot { backend, pill, .. } = *slot;
     let Some(item) = board.item(&backend.key) else { return };
 
     if item.kind == Kind::Pod {
@@ -128,17 +134,41 @@ fn draw_backend(scene: &mut Scene, board: &Board, slot: &Slot<'_>, look: Option<
     });
 }
 
-/// Draws the selector's label above a Pod. A long one keeps only its value, or only its knob.
-fn draw_label(scene: &mut Scene, board: &Board, slot: &Slot<'_>) {
-    let Slot { backend, pill } = *slot;
-    let Some(pod) = board.item(&backend.key).filter(|_| !backend.label.is_empty()) else { return };
-    let (fill, handle) = match backend.has_label {
-        true => (ChipFill::Plain, pod.handle(HandleKind::RemoveLabel)),
-        false => (ChipFill::Empty, pod.handle(HandleKind::AddLabel)),
-    };
-    if !backend.has_label && handle.is_none() {
+/// Draws how many requests a Pod has received lately: in its own column, or else above the Pod, up to
+/// `chip_x`.
+fn draw_count(painter: &mut Painter, slot: &Slot<'_>, chip_x: f64) {
+    let count = slot.backend.requests;
+    if count == 0 {
         return;
     }
+
+    let Some(area) = slot.count else {
+        let at = (slot.pill.x, slot.pill.y - CHIP_H / 2.0);
+        painter.label_if_fits(at, chip_x - at.0, &format!("{count}×"), T13.bold());
+        return;
+    };
+    let (x, y) = (area.center_x() + GAP / 2.0, area.center_y());
+    let number = count.to_string();
+    let style = fitting_style(&number, area.w, &[T24.bold(), T13.bold()]).centered();
+    painter.label((x, y - 7.0), area.w, &number, style);
+
+    let unit = t!("drawing-proxy-requests", count);
+    painter.label_if_fits((x, y + 14.0), area.w, &unit, T12.quiet().centered());
+}
+
+/// Draws the selector's label above a Pod, and returns its chip. A long one keeps only its value, or
+/// only its knob.
+fn draw_label(scene: &mut Scene, board: &Board, slot: &Slot<'_>) -> Option<Area> {
+    let Slot { backend, pill, .. } = *slot;
+    if backend.label.is_empty() {
+        return None;
+    }
+    let pod = board.item(&backend.key)?;
+    let (fill, handle) = if backend.has_label {
+        (ChipFill::Plain, pod.handle(HandleKind::RemoveLabel))
+    } else {
+        (ChipFill::Empty, Some(pod.handle(HandleKind::AddLabel)?))
+    };
 
     let chip_w = |text: &str| width_of(text, T12.mono()) + 9.0 + handle.map_or(7.0, |_| CHIP_H);
     let without_prefix = backend.label.rsplit('/').next().unwrap_or_default();
@@ -148,10 +178,7 @@ fn draw_label(scene: &mut Scene, board: &Board, slot: &Slot<'_>) {
 
     let w = chip_w(text);
     let x = (pill.right() - w - 8.0).max(pill.x);
-    scene.painter().small_chip(
-        Area { x, y: pill.y - CHIP_H - 1.0, w, h: CHIP_H },
-        text,
-        fill,
-        handle,
-    );
+    let chip = Area { x, y: pill.y - CHIP_H - 1.0, w, h: CHIP_H };
+    scene.painter().small_chip(chip, text, fill, handle);
+    Some(chip)
 }

@@ -15,6 +15,9 @@ const MARGINS: f64 = 24.0;
 const PADDING: f64 = 6.0;
 /// The height of the row for the node's name.
 const NAME_H: f64 = 20.0;
+/// From this width, the counts of requests have a column of their own.
+const COUNTS_FROM: f64 = ROOMY_FROM + COUNTS_W;
+const COUNTS_W: f64 = 66.0;
 
 /// The places of the diagram's parts.
 pub struct Plan {
@@ -38,6 +41,8 @@ pub struct Plan {
     pub kernel: Area,
     /// The column of the Pods.
     pub pods: Area,
+    /// The width at the right of that column that is kept for the Pods' counts of requests. May be 0.
+    pub counts_w: f64,
 }
 
 /// Returns a size that is high enough for the diagram. A lower pane scrolls.
@@ -49,9 +54,10 @@ pub fn at_least(size: Size) -> Size {
 impl Plan {
     /// Divides the frame's body.
     pub fn new(body: Area, is_client_local: bool) -> Plan {
-        match body.w < STACKED_BELOW {
-            true => Plan::stacked(body, is_client_local),
-            false => Plan::in_a_row(Area { h: body.h.min(HEIGHT_MAX), ..body }, is_client_local),
+        if body.w < STACKED_BELOW {
+            Plan::stacked(body, is_client_local)
+        } else {
+            Plan::in_a_row(Area { h: body.h.min(HEIGHT_MAX), ..body }, is_client_local)
         }
     }
 
@@ -59,7 +65,8 @@ impl Plan {
         let is_roomy = body.w >= ROOMY_FROM;
         let (pods_w, lane_w, client_w) =
             if is_roomy { (152.0, 24.0, 122.0) } else { (140.0, 16.0, 101.0) };
-        let (pods, left) = body.split_right(pods_w, lane_w);
+        let counts_w = if body.w >= COUNTS_FROM { COUNTS_W } else { 0.0 };
+        let (pods, left) = body.split_right(pods_w + counts_w, lane_w);
         let (top, lower) = left.split_top(if body.h >= 280.0 { 60.0 } else { 52.0 }, 5.0);
 
         let (proxy_w, watch_w, plus_w) =
@@ -90,6 +97,7 @@ impl Plan {
                 ..rest.moved(0.0, NAME_H)
             },
             pods,
+            counts_w,
         }
     }
 
@@ -124,6 +132,7 @@ impl Plan {
             client: Area { x: band.x + PADDING, y: band.y + 5.0, w: 94.0, h: 32.0 },
             kernel: Area { h: left.h - PADDING, ..left.inset(PADDING - 1.0) },
             pods,
+            counts_w: 0.0,
         }
     }
 }

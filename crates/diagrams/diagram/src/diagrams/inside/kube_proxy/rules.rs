@@ -92,9 +92,10 @@ impl<'a> Rules<'a> {
         let row = |row: Area| {
             let gap = if is_roomy { 44.0 } else { 28.0 } + extra * 0.15;
             let (pick, rest) = row.split_left(pick_w, gap - (pick_w - pick_h).min(10.0));
-            let (rewrite, packet) = match is_roomy {
-                true => rest.split_left((rest.w - 12.0) * 0.53, 12.0),
-                false => (Area { w: rest.w.min(190.0), ..rest }, rest),
+            let (rewrite, packet) = if is_roomy {
+                rest.split_left((rest.w - 12.0) * 0.53, 12.0)
+            } else {
+                (Area { w: rest.w.min(190.0), ..rest }, rest)
             };
             Row {
                 pick: pick.centered(pick_w, pick_h),
@@ -119,9 +120,10 @@ impl<'a> Rules<'a> {
         scene.object(item, self.plan.kernel, PANEL_RADIUS, &mut |painter, area| {
             painter.rounded(area, PANEL_RADIUS, "kernel");
         });
-        match self.plan.is_roomy {
-            true => self.draw_headings(scene.painter()),
-            false => self.draw_title(scene.painter()),
+        if self.plan.is_roomy {
+            self.draw_headings(scene.painter())
+        } else {
+            self.draw_title(scene.painter())
         }
         self.draw_packet(scene.painter());
         self.draw_entry(scene);
@@ -232,9 +234,10 @@ impl<'a> Rules<'a> {
 
     fn draw_packet(&self, painter: &mut Painter) {
         let (area, x) = (self.packet, self.packet.center_x());
-        let wire = match self.plan.is_stacked {
-            true => [(x, area.bottom()), (x, self.entry.y - 1.0)],
-            false => [(x, area.y), (x, self.entry.bottom() + 1.0)],
+        let wire = if self.plan.is_stacked {
+            [(x, area.bottom()), (x, self.entry.y - 1.0)]
+        } else {
+            [(x, area.y), (x, self.entry.bottom() + 1.0)]
         };
         Rules::draw_wire(painter, &wire, self.step(STEP_MATCH));
 
@@ -401,9 +404,10 @@ impl<'a> Rules<'a> {
         let (from_y, to_y) = (rewrite.center_y(), pod.center_y());
         let (start, end) = ((rewrite.right(), from_y), (pod.x - 1.0, to_y));
         let lane = self.plan.kernel.right() + if self.plan.is_roomy { 13.0 } else { 7.0 };
-        let wire = match (from_y - to_y).abs() < pod.h / 2.0 - 9.0 {
-            true => vec![start, (end.0 + 1.0, from_y)],
-            false => vec![start, (lane, from_y), (lane, to_y), end],
+        let wire = if (from_y - to_y).abs() < pod.h / 2.0 - 9.0 {
+            vec![start, (end.0 + 1.0, from_y)]
+        } else {
+            vec![start, (lane, from_y), (lane, to_y), end]
         };
 
         let is_taken = branch.has_matched == Some(true);

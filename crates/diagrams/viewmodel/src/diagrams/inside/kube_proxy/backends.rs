@@ -70,9 +70,10 @@ pub fn spare(
     let world = inside.cx.world;
     let has_all_rules = shown.is_current && shown.rules.action != Action::Tracked;
     let service = shown.service.as_ref().and_then(|key| world.get::<Service>(key));
-    let Some(service) = service.filter(|_| has_all_rules && branches.len() < SHOWN_MAX) else {
+    let Some(service) = service else { return Vec::new() };
+    if !has_all_rules || branches.len() >= SHOWN_MAX {
         return Vec::new();
-    };
+    }
 
     let selector = PodSelector::of_service(service);
     let has_rule =
@@ -181,12 +182,19 @@ fn backend(
             Some(_) => node.key,
             None => items.add(node),
         });
+    let requests = recent_requests(inside, shown, &ip).unwrap_or_default();
     let mut backend =
-        Backend { key: String::new(), ip, node, label: String::new(), has_label: false };
+        Backend { key: String::new(), ip, node, label: String::new(), has_label: false, requests };
     if let Host::Pod(key, _) = &host {
         add_label(inside, shown, key, &mut item, &mut backend);
     }
     Backend { key: items.add(item), ..backend }
+}
+
+/// Returns how many recent requests to the Service have reached an IP address.
+fn recent_requests(inside: &Inside<'_>, shown: &Shown<'_>, ip: &str) -> Option<u32> {
+    let requests = inside.cx.traffic.service_requests.of(shown.service.as_ref()?)?;
+    Some(requests.received(ip.parse().ok()?).count)
 }
 
 /// Gives a Pod a label of the selector, with the handle that removes it or puts it back.
