@@ -1,6 +1,6 @@
 // The figure's end of the talk with the article around it; docs/teaching/embedding.md lists what is said. Only the page that holds
 // the frame is heard, under the origin that it spoke from first, and whatever it sends is looked at before anything is done.
-import { focusNextButton, isBare, isStage, showCommand, StageNavigator } from "./stages.js";
+import { addKeyListeners, focusNextButton, isBare, isStage, showCommand, StageNavigator } from "./stages.js";
 
 const VERSION = 1;
 const STYLE = "STYLE";
@@ -34,7 +34,7 @@ const tell = (command) => worker?.postMessage(command);
 const stages = new StageNavigator(tell, say);
 addEventListener("orrery-still", () => say({ still: true }), { once: true });
 addEventListener("orrery-progress", ({ detail }) => say({ progress: detail }));
-addEventListener("orrery-download-failed", () => listens || say({ refused: "Orrery couldn't be downloaded" }));
+addKeyListeners(say);
 
 // What it shows: the last state of every object, by diagram.
 
@@ -213,6 +213,7 @@ function loaded(reason) {
   loading = undefined;
   if (listens || parent === window) return;
   listens = true;
+  dispatchEvent(new Event("orrery-figure-opened"));
   addEventListener("message", hear);
   say({ here: true });
 }
@@ -289,6 +290,7 @@ function hear({ data, source, origin }) {
 export function attend(started) {
   worker = started;
   let isLive = false;
+  worker.addEventListener("error", ({ message }) => listens || say({ refused: `Orrery's simulator didn't start: ${message || "its script didn't load"}.` }));
   worker.addEventListener("message", ({ data }) => {
     if (worker !== started) return;
     stages.hear(data);

@@ -38,9 +38,11 @@ export interface CommandResult {
  *
  * `<orrery-cluster scene="labels">` shows the scene of the lecture with that name or number, with its steps, instead of `src`.
  * `stage="2/3"` opens the end of that stage, and `bare` shows only the diagram and the last command.
+ * `stages="3 1 2"` has the number of stages of each step of your own scene, and `deck` passes the presenter's keys on to the page.
  *
  * Events: `live` when the cluster has taken the place of the picture; `refused` with a reason as its `detail`; `progress` with
- * `{ loaded, total }` in bytes; `task` with `{ passed }` when the scene's task starts and when it passes.
+ * `{ loaded, total }` in bytes; `task` with `{ passed }` when the scene's task starts and when it passes. These two
+ * bubble: `stages` with `stageNames` when that changes, and `stage` with the name of a stage that the reader has gone to.
  *
  * Every method but `go` starts it. Promises are rejected with the reason for which something was refused.
  */
@@ -49,6 +51,10 @@ export declare class OrreryCluster extends HTMLElement {
   readonly src: string;
   /** Whether the cluster runs in the place of its picture. */
   readonly live: boolean;
+  /** The stages of the scene, such as `"2/1"`, from the one at which it opens. Empty until they are known, and for a figure that failed. */
+  readonly stageNames: readonly string[];
+  /** The stage that the figure shows, or is going to. */
+  readonly currentStage: string | undefined;
   /** Lets the cluster take the place of the picture. */
   start(): void;
   /** Opens another cluster. */

@@ -1,23 +1,28 @@
 /**
  * A live Kubernetes cluster as a figure in any article:
  *
- *     <script type="module" src="https://orrery.example/embed/orrery.js"></script>
- *     <orrery-cluster src="#lesson/service" show="service">Requests go to the pods that are ready.</orrery-cluster>
+ *     <script defer src="https://orrery.example/embed/element.js"></script>
+ *     <orrery-cluster show="service">Requests go to the Pods that are ready.</orrery-cluster>
  *
  * It is a picture until somebody touches it; then the cluster runs in a frame of its own. docs/teaching/embedding.md has all of it.
  */
+import { explainSilentFrame } from "./frame-failure.js";
+import { parseStageCounts, stageNames } from "./stage-names.js";
+
 const VERSION = 1;
 /** Where the page is whose figures these are. */
 const HERE = new URL("../", import.meta.url);
-/** What `cargo xtask build` puts in: the styles, and of each still picture its diagram and what it says. */
+/** What `cargo xtask build` puts in: the styles, and of each still picture its diagram, what it says and its scene's stages. */
 const STYLE = "STYLE";
 const STILLS = "STILLS";
 
 /** A figure on the screen looks so often whether somebody can see it. */
 const LOOK_MS = 400;
+/** The frame's first message is sent before its `load` event, but may arrive this much later. */
+const FIRST_MESSAGE_MS = 2_000;
 
-/** The attributes that choose the panels. The frame gets each as a query parameter. */
-const PANELS = ["terminal", "timeline", "lesson", "bare"];
+/** The attributes that choose the panels and the keys. The frame gets each as a query parameter. */
+const PANELS = ["terminal", "timeline", "lesson", "bare", "deck"];
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(STYLE);
@@ -49,7 +54,7 @@ function sceneStill(src) {
 
 /** Returns what to do instead, if an element is given YAML as its content or as a file. */
 function adviceForYaml({ src, textContent }) {
-  const isYaml = src ? /\.ya?ml$/i.test(src) : /^\s*apiVersion:/m.test(textContent);
+  const isYaml = src ? /\.ya?ml(\?|$)/i.test(src) : /^\s*apiVersion:/m.test(textContent);
   return isYaml ? 'A figure can\'t read YAML. Put the output of "orrery link FILE" in its src attribute.' : undefined;
 }
 
@@ -64,7 +69,7 @@ function themeInlineStills(element, theme) {
 }
 
 export class OrreryCluster extends HTMLElement {
-  static observedAttributes = ["src", "scene", "stage", "show", "theme", ...PANELS];
+  static observedAttributes = ["src", "scene", "stage", "stages", "show", "theme", ...PANELS];
 
   #root = this.attachShadow({ mode: "open" });
   #frame;
@@ -72,6 +77,14 @@ export class OrreryCluster extends HTMLElement {
   #early = [];
   /** The stage of the scene that was asked for last. */
   #stage;
+  /** The stage that the reader has gone to since. */
+  #readerStage;
+  /** The number of stages of each step, once the frame has opened the scene. */
+  #stageCounts;
+  /** The stages, as the last `stages` event announced them. */
+  #announcedStages;
+  /** The last frame that has sent a message. */
+  #heardFrame;
   /** Why the cluster didn't start. */
   #failure;
   #asked = 0;
@@ -92,6 +105,8 @@ export class OrreryCluster extends HTMLElement {
       this.start();
       this.#frame?.focus();
     });
+    // Without `defer`, the script runs before the parser has come to the element's content.
+    this.#part("slot").addEventListener("slotchange", () => this.#draw());
     // Its colour is the article's: whenever that changes, by whatever means, this ends.
     this.#part("i").addEventListener("transitionend", () => this.#follow());
   }
@@ -113,6 +128,8 @@ export class OrreryCluster extends HTMLElement {
   attributeChangedCallback(name, before, after) {
     if (name === "stage") return after === null || this.go(after);
     if (!this.isConnected || before === after) return;
+    if (name === "stages") return this.#announceStages();
+    if (name === "src" || name === "scene") this.#readerStage = this.#stageCounts = undefined;
     if (name !== "theme") this.#failure = undefined;
     if (name === "theme") this.#follow();
     else if (this.#frame && PANELS.includes(name)) {
@@ -127,7 +144,7 @@ export class OrreryCluster extends HTMLElement {
     if (this.hasAttribute("scene")) return `#scene/${this.getAttribute("scene").trim()}`;
     const [address, afterHash] = (this.getAttribute("src") ?? "").trim().split(/#(.*)/s);
     // The page's own address stands for the default cluster. Anything else is a fragment that has lost its #.
-    const isPage = /^(https?:)?\/\/|(\/|\.html)(\?|$)/.test(address) && !/\.ya?ml$/i.test(address);
+    const isPage = /^(https?:)?\/\/|(\/|\.html)(\?|$)/.test(address) && !/\.ya?ml(\?|$)/i.test(address);
     const fragment = afterHash ?? (isPage ? "" : address);
     return fragment && `#${fragment}`;
   }
@@ -135,6 +152,17 @@ export class OrreryCluster extends HTMLElement {
   /** Whether the cluster runs in its place already. */
   get live() {
     return this.#part(".figure").classList.contains("live");
+  }
+
+  /** The stages of the scene, from the one at which it opens. Empty until they are known, and for a figure that failed. */
+  get stageNames() {
+    const counts = this.#stageCounts ?? STILLS[sceneStill(this.src.slice(1))]?.stages ?? parseStageCounts(this.getAttribute("stages"));
+    return this.#failure ? [] : stageNames(counts, this.src);
+  }
+
+  /** The stage that the figure shows, or is going to. */
+  get currentStage() {
+    return this.#readerStage ?? this.#stage ?? this.stageNames[0];
   }
 
   /** Lets the cluster take the place of the picture. */
@@ -156,6 +184,7 @@ export class OrreryCluster extends HTMLElement {
     const src = /^[1-9]\d*(\/[1-9]\d*)?$/.test(this.#stage) ? this.src.replace(/^(#scene\/[^/]+).*/s, `$1/${this.#stage}`) : this.src;
     this.#frame.src = new URL(`?${query}${src}`, HERE);
     this.#frame.title = this.#part("button").getAttribute("aria-label") ?? this.ariaLabel ?? "A live Kubernetes cluster";
+    this.#frame.addEventListener("load", ({ target }) => setTimeout(() => this.#checkFrame(target), FIRST_MESSAGE_MS), { once: true });
     this.#part(".word").textContent = "Loading…";
     this.#part(".figure").append(this.#frame);
   }
@@ -168,6 +197,7 @@ export class OrreryCluster extends HTMLElement {
   /** Goes to a stage of the scene, or starts its task. This doesn't start the figure. */
   go(stage, { play = false, resume = false } = {}) {
     this.#stage = String(stage);
+    this.#readerStage = undefined;
     const arrangement = this.querySelector("[data-arrangement]")?.dataset.arrangement;
     if (!this.#early) return this.#post({ do: "go", stage: this.#stage, play, resume, arrangement });
 
@@ -217,7 +247,8 @@ export class OrreryCluster extends HTMLElement {
   /** Hears the figure, and nobody else. */
   handleEvent({ source, origin, data }) {
     if (!this.#frame || source !== this.#frame.contentWindow || origin !== HERE.origin || data?.orrery !== VERSION) return;
-    const { here, still, live, leave, state, task, progress, id, done, refused } = data;
+    this.#heardFrame = this.#frame;
+    const { here, still, live, leave, key, stages, stage, state, task, progress, id, done, refused } = data;
     if (here) {
       const early = this.#early ?? [];
       this.#early = undefined;
@@ -230,17 +261,48 @@ export class OrreryCluster extends HTMLElement {
       this.#part(".figure").classList.add("live", "shown");
       this.dispatchEvent(new Event("live"));
     } else if (leave) this.#leave();
-    else if (state) this.#watchers.forEach((hear) => hear(state));
+    else if (key) this.#passKey(key);
+    else if (stages) {
+      this.#stageCounts = stages;
+      this.#announceStages();
+    } else if (stage) {
+      this.#readerStage = stage;
+      this.dispatchEvent(new CustomEvent("stage", { detail: stage, bubbles: true }));
+    } else if (state) this.#watchers.forEach((hear) => hear(state));
     else if (still) this.#part(".figure").classList.add("shown");
     else if (task) this.dispatchEvent(new CustomEvent("task", { detail: task }));
     else if (progress) this.dispatchEvent(new CustomEvent("progress", { detail: progress }));
     else if (this.#waiting.has(id)) this.#settle(id, done, refused);
-    else if (refused && id === undefined) {
-      // A bare figure leaves the message to its article, and the frame lists the lecture's scenes itself.
-      const isExplained = this.hasAttribute("bare") || /^#scene\/[^.]*$/.test(this.src);
-      if (this.#early && !isExplained) this.#fail(refused);
-      this.dispatchEvent(new CustomEvent("refused", { detail: refused }));
-    }
+    else if (refused && id === undefined) this.#refuse(refused);
+  }
+
+  /** Reports a failure that belongs to no request. */
+  #refuse(reason) {
+    // A bare figure leaves the message to its article. For an unknown scene, the frame lists the lecture's scenes itself.
+    const isUnknownScene = /^#scene\/[^.]*$/.test(this.src) && !sceneStill(this.src.slice(1));
+    if (this.#early && !this.hasAttribute("bare") && !isUnknownScene) this.#fail(reason);
+    this.dispatchEvent(new CustomEvent("refused", { detail: reason }));
+  }
+
+  /** Reports a frame that has loaded something other than Orrery's page, such as the browser's error page. */
+  async #checkFrame(frame) {
+    const isSilent = () => frame === this.#frame && frame !== this.#heardFrame;
+    const reason = isSilent() && (await explainSilentFrame(HERE));
+    if (isSilent()) this.#refuse(reason);
+  }
+
+  #announceStages() {
+    const names = this.stageNames;
+    if (!this.isConnected || String(names) === this.#announcedStages) return;
+    this.#announcedStages = String(names);
+    this.dispatchEvent(new CustomEvent("stages", { detail: names, bubbles: true }));
+  }
+
+  /** Gives the slides a key that was pressed in the frame, and the focus for those that follow. */
+  #passKey(key) {
+    this.#frame.blur();
+    window.focus();
+    for (const type of ["keydown", "keyup"]) this.dispatchEvent(new KeyboardEvent(type, { ...key, bubbles: true, cancelable: true, composed: true }));
   }
 
   /** Moves the focus behind the frame, so that Tab continues in the article. A bare figure holds no keys. */
@@ -299,10 +361,15 @@ export class OrreryCluster extends HTMLElement {
     return this.#part(".figure").dataset.theme;
   }
 
+  /** Whether it's the author's own scene, which only the simulator can draw. Its clock stops at the end of the first stage. */
+  get #lacksPicture() {
+    return /^#scene\/\d+\./.test(this.src) && !this.hasAttribute("bare") && !this.querySelector("img, picture, svg");
+  }
+
   /** Starts what is to run as soon as it is seen, and tells the figure when it is hidden: on another slide, for instance. */
   #look() {
     const hidden = !(this.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) ?? this.getClientRects().length);
-    if (!hidden && !this.#failure && this.hasAttribute("live")) this.start();
+    if (!hidden && !this.#failure && (this.hasAttribute("live") || this.#lacksPicture)) this.start();
     if (hidden === this.#hidden) return;
     this.#hidden = hidden;
     if (!this.#early) this.#post({ do: "hide", on: hidden });
@@ -320,6 +387,7 @@ export class OrreryCluster extends HTMLElement {
 
   /** The still picture: the article's own, else ours of this cluster, else its words. */
   #draw() {
+    this.#announceStages();
     if (this.hasAttribute("bare")) return void (this.#part("slot").hidden = false);
     const [src, show] = [this.src.slice(1), this.getAttribute("show") ?? ""];
     const [name] = /^lesson\/[^/]+/.exec(src) ?? [src ? sceneStill(src) : show || "cluster"];
@@ -344,4 +412,5 @@ export class OrreryCluster extends HTMLElement {
   }
 }
 
-customElements.define("orrery-cluster", OrreryCluster);
+// A page may have the script once for each figure.
+if (!customElements.get("orrery-cluster")) customElements.define("orrery-cluster", OrreryCluster);

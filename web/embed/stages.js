@@ -1,6 +1,7 @@
 // @ts-check
 // Takes a figure's scene to the stage that its article or its reader asks for.
 import { finishAnimations } from "../loader/animations.js";
+import { isInDeck, passKeysToDeck } from "./deck-keys.js";
 
 /** @typedef {{ stage: string, play?: boolean, resume?: boolean, arrangement?: string }} Destination */
 /** @typedef {{ label: string, done: (result: object) => void, refuse: (reason: string) => void }} Press */
@@ -25,6 +26,8 @@ export class StageNavigator {
   #say;
   /** The index of the open scene. @type {number | undefined} */
   #scene;
+  /** The text of all scenes. @type {{ steps: { stages: unknown[] }[] }[]} */
+  #outlines = [];
   /** The request that the worker hasn't been sent yet. @type {Destination | undefined} */
   #next;
   /** The handle that waits for the stage's end. @type {Press | undefined} */
@@ -70,14 +73,21 @@ export class StageNavigator {
   /** Handles a message of the worker. @param {any} message */
   hear({ Ready, Refused, Scene, Frame, Follow }) {
     if (Ready) [this.#scene, this.#hasDiagram, this.#task] = [Ready.scene?.scene, false, undefined];
+    if (Scene?.Outline) this.#outlines = Scene.Outline;
+    if (Ready || Scene?.Outline) this.#reportStages();
+
+    // Only the figure's own buttons open a stage that wasn't requested here.
+    const opened = Ready?.scene ?? Scene?.Continued?.address;
+    if (opened && this.#phase !== "opening") this.#say({ stage: `${opened.step + 1}/${opened.stage + 1}` });
+
     if (Refused) this.#dropPress(Refused.reason);
     if (Ready || Scene?.Continued || (Refused && this.#phase === "opening")) {
       this.#enter(Refused && !this.#isCovered ? "drawn" : "playing");
       this.#sendNext();
     }
     if (Frame?.views.length > 0 && Frame.progress === undefined) this.#hasDiagram = true;
-    // A bare figure has no button for the next hop.
-    if (Follow && isBare) this.#tell({ Follow: "End" });
+    // A bare figure has no button for the next hop, and a deck has no click for it.
+    if (Follow && (isBare || isInDeck)) this.#tell({ Follow: "End" });
 
     // Until the worker has answered, its messages are about the previous stage.
     if (this.#phase === "opening") return;
@@ -87,6 +97,11 @@ export class StageNavigator {
     // The page has yet to handle this message.
     if (this.#isCovered && this.#arrangement) setTimeout(() => dispatchEvent(new CustomEvent("orrery-arrange", { detail: this.#arrangement })));
     this.#timer ??= setTimeout(() => this.#arrive(), LAST_FRAME_MS);
+  }
+
+  #reportStages() {
+    const outline = this.#outlines[this.#scene ?? -1];
+    if (outline) this.#say({ stages: outline.steps.map((step) => step.stages.length) });
   }
 
   /** @param {{ is_finished: boolean, task?: string }} status */
@@ -157,4 +172,8 @@ export function focusNextButton() {
   /** @type {HTMLElement | null} */ (document.querySelector(".scene-stage #next-hop"))?.focus({ preventScroll: true });
 }
 
-addEventListener("keydown", isBare ? leaveKeyToArticle : stepWithArrows, true);
+/** @param {(message: object) => void} say Sends a message to the article. */
+export function addKeyListeners(say) {
+  if (isInDeck) passKeysToDeck(say);
+  addEventListener("keydown", isBare ? leaveKeyToArticle : stepWithArrows, true);
+}

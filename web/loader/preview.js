@@ -18,8 +18,8 @@ import { ScenePreview, parseSceneAddress } from "./scene-preview.js";
 const HEAD_START_MS_MAX = 2_000;
 /** How long a still takes to fade into a live diagram with another layout. */
 const FADE_MS = 250;
-/** The query parameters with which the page opens something else than its fragment's usual screen. */
-const OTHER_SCREENS = ["bare", "bench"];
+/** The query parameters with which the page opens something else than its fragment's usual screen. A deck may be at any stage by then. */
+const OTHER_SCREENS = ["bare", "bench", "deck"];
 
 /**
  * Adds a style sheet, and resolves when it applies.

@@ -3,6 +3,7 @@
 import { isArchive } from "../editor/folder-files.js";
 import { reloadWithRun, rememberFigureRun, reportOutdated, watchForGoneFiles } from "./deployment.js";
 import { fetched, fetchedOnce, here, inside, isFigure, reportFailure, retried, script } from "./downloads.js";
+import "./figure-start.js";
 import { ModuleLoader } from "./modules.js";
 import { OfflineDemand } from "./offline.js";
 import { PageModules } from "./page-modules.js";

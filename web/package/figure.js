@@ -7,7 +7,7 @@ import { call } from "./wasm.js";
 /**
  * @typedef {object} FigureOptions
  * @property {string} [base] The URL at which your site serves Orrery. The default is `/orrery/`.
- * @property {boolean} [script] Set it to false if your site loads `embed/orrery.js` itself.
+ * @property {boolean} [script] Set it to false if your site loads `embed/element.js` itself.
  */
 
 /**
@@ -169,7 +169,7 @@ function figure(place, source, words, { base = "/orrery/", script = true } = {})
   for (const warning of warnings) console.warn(`warning: ${place}: in the orrery block: ${warning}`);
   if (settings.theme) attributes.theme = settings.theme;
 
-  const loader = element("script", { type: "module", src: `${base.replace(/\/?$/, "/")}embed/orrery.js` });
+  const loader = element("script", { defer: "defer", src: `${base.replace(/\/?$/, "/")}embed/element.js` });
   const live = element("orrery-cluster", { ...attributes, style: `display:block;height:${settings.height}px` }, picture);
   return script ? [loader, live] : [live];
 }

@@ -128,7 +128,7 @@ fn more(page: &Page, bus: &Bus) -> Html {
                         }
                         if let Some(link) = scene.and_then(|scene| present.lecture.own_link(scene)) {
                             { row("link-scene", t!("present-scene-link"), "", scene_file::on_copy_link(link, &present.lecture, bus)) }
-                            { row("embed-scene", t!("present-embed"), "", scene_file::on_copy_embed_code(link, &present.lecture, bus)) }
+                            { row("embed-scene", t!("present-embed"), "", scene_file::on_copy_embed_code(link, page, bus)) }
                         } else if let Some(scene) = scene {
                             { row("embed-scene", t!("present-embed"), "", embed_code::copy_for_scene(scene, bus)) }
                         }

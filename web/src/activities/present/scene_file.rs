@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Command, SceneCommand};
+use protocol::{Command, SceneCommand, SceneOutline};
 use yew::prelude::*;
 
+use crate::gate;
 use crate::operations::open_run;
 use crate::operations::scene_link::{copy, scene_url};
-use crate::page::{Action, Bus, LectureState};
+use crate::page::{Action, Bus, LectureState, Page, Picture};
 use crate::places::share::embed_code;
+use crate::platform::deferred;
 use crate::runs::location::here;
 
 /// Returns a click handler that asks the worker for the file of the scene with this index.
@@ -51,18 +53,50 @@ pub fn on_copy_link(link: &str, lecture: &LectureState, bus: &Bus) -> Callback<M
     })
 }
 
-/// Like [`on_copy_link`], for the embed code.
-pub fn on_copy_embed_code(link: &str, lecture: &LectureState, bus: &Bus) -> Callback<MouseEvent> {
-    let (link, bus) = (link.to_owned(), bus.clone());
-    let step = first_step(lecture);
-    let scene = lecture.scene_of(lecture.position.slide);
-    let title = scene.map(|scene| scene.title.clone()).unwrap_or_default();
+/// Like [`on_copy_link`], for the embed code, which has a picture of the stage on screen.
+pub fn on_copy_embed_code(link: &str, page: &Page, bus: &Bus) -> Callback<MouseEvent> {
+    let lecture = &page.present.lecture;
+    let embed = OwnEmbed {
+        link: link.to_owned(),
+        step: first_step(lecture),
+        scenes: lecture.scenes.clone(),
+        scene: lecture.slide().and_then(|slide| slide.scene).unwrap_or_default(),
+        picture: page.picture(),
+        bus: bus.clone(),
+    };
+    Callback::from(move |_| embed.clone().copy())
+}
 
-    Callback::from(move |_| {
-        let title = title.clone();
-        let code = move |address: &str| embed_code::scene_code(&here(), "src", address, &title);
-        copy(&link, step, code, t!("present-embed-copied"), &bus.send, &bus.act);
-    })
+/// What the embed code of one of the user's scenes is made from.
+#[derive(Clone)]
+struct OwnEmbed {
+    link: String,
+    step: usize,
+    scenes: Rc<Vec<SceneOutline>>,
+    /// The scene's index in `scenes`.
+    scene: usize,
+    picture: Picture,
+    bus: Bus,
+}
+
+impl OwnEmbed {
+    /// Copies the code, once both the picture and the link may leave.
+    fn copy(self) {
+        // A scene doesn't otherwise need the code that writes SVG files.
+        let draw = || deferred::REST.run(|| embed_code::scene_preview(&self.picture));
+        let Some(preview) = deferred::attempt(draw) else {
+            return deferred::when_loaded(move || self.copy());
+        };
+
+        let OwnEmbed { link, step, scenes, scene, bus, .. } = self;
+        gate::pass(&bus.send.clone(), preview, move |preview| {
+            let scenes = scenes.clone();
+            let code = move |address: &str| {
+                embed_code::own_scene_code(&here(), address, &scenes[scene], &preview)
+            };
+            copy(&link, step, code, t!("present-embed-copied"), &bus.send, &bus.act);
+        });
+    }
 }
 
 /// Returns the index in its scene of the first step that the current slide plays.

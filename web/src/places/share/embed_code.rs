@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use diagram::Board;
-use diagram::still::for_article;
+use diagram::still::{Still, for_article};
 use diagram::{STYLE, Size, svg, svg_text, whole};
 use i18n::t;
-use protocol::{Export, SCENES, View};
+use protocol::{Export, SCENES, SceneOutline, View};
 use yew::prelude::*;
 
 use crate::gate::clipboard::copy;
 use crate::gate::{Cleared, use_gate};
 use crate::kit::svg::svg_url;
-use crate::page::{Action, Bus, Notice};
+use crate::page::{Action, Bus, Notice, Picture};
 use crate::runs::location::here;
 use crate::widgets::buttons::CopyButton;
 
@@ -20,6 +20,11 @@ use crate::widgets::buttons::CopyButton;
 const IMAGE_WIDTHS: [f64; 2] = [720.0, 358.0];
 /// The height of a figure's summary and its bar, which the diagram can't use.
 const FRAME_HEIGHT: u32 = 96;
+/// The height of a figure with a scene.
+const SCENE_HEIGHT: u32 = 480;
+/// What runs in place of a script that didn't load. The browser doesn't tell a page the reason.
+const ON_SCRIPT_ERROR: &str = "for (const figure of document.querySelectorAll('orrery-cluster:not(:defined)')) \
+     figure.textContent = `Can't load ${this.src}. Check that address and your connection.`";
 
 /// Properties of [`EmbedCode`].
 #[derive(Clone, PartialEq, Properties)]
@@ -118,14 +123,34 @@ fn preview(view: View, board: &Board, options: EmbedOptions) -> Export {
     let h = f64::from(options.height() - FRAME_HEIGHT);
     let scenes = IMAGE_WIDTHS.map(|w| whole(view, board, Size { w, h }).0);
     let text = scenes.each_ref().map(|scene| svg_text(scene, &board.answer)).join("\n");
-    let [wide, narrow] =
-        scenes.map(|scene| svg_url(&for_article(&svg(&scene, &board.answer, STYLE))));
-    let markup = format!(
-        "{summary}\n\
-         <picture><source media=\"(max-width: 600px)\" srcset=\"{narrow}\">\
+    let files = scenes.map(|scene| svg(&scene, &board.answer, STYLE));
+    Export::Rendering { markup: format!("{summary}\n{}", picture_element(files)), text }
+}
+
+/// Returns the HTML for the wide and the narrow image of a scene's stage, with its sentence.
+pub fn scene_preview(Picture { view, board, emphasis }: &Picture) -> Export {
+    let still = Still {
+        view: *view,
+        board: Board::clone(board),
+        emphasis: emphasis.as_deref().cloned(),
+        futures: Vec::new(),
+        command: None,
+    };
+    let sizes = IMAGE_WIDTHS.map(|w| Size { w, h: f64::from(SCENE_HEIGHT - FRAME_HEIGHT) });
+
+    let mut texts = vec![still.sentence(), still.description()];
+    texts.extend(sizes.map(|size| svg_text(&whole(*view, board, size).0, &board.answer)));
+    let markup = picture_element(sizes.map(|size| still.image(size)));
+    Export::Rendering { markup, text: texts.join("\n") }
+}
+
+/// Returns a `<picture>` element that contains an SVG file for each of [`IMAGE_WIDTHS`].
+fn picture_element(files: [String; 2]) -> String {
+    let [wide, narrow] = files.map(|file| svg_url(&for_article(&file)));
+    format!(
+        "<picture><source media=\"(max-width: 600px)\" srcset=\"{narrow}\">\
          <img alt=\"\" src=\"{wide}\" style=\"width: 100%; height: 100%; object-fit: contain\"></picture>"
-    );
-    Export::Rendering { markup, text }
+    )
 }
 
 /// Returns the HTML that the element shows until it's live. Without a [`preview`], that only names
@@ -142,7 +167,7 @@ fn content(view: View, preview: Option<&Cleared>) -> String {
 pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
     bus.act.reform(move |_| {
         // The element has its own picture and text for a built-in scene.
-        let code = scene_code(&here(), "scene", SCENES[scene], "");
+        let code = scene_code(&here(), &format!("scene=\"{}\"", SCENES[scene]), "");
         let notice = if copy(&Cleared::without_run(code)) {
             Notice::of(t!("present-embed-copied"))
         } else {
@@ -152,19 +177,27 @@ pub fn copy_for_scene(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
     })
 }
 
-/// Returns the code for the scene that an attribute names. The element shows `title` until it's live.
-pub fn scene_code(page: &str, attribute: &str, value: &str, title: &str) -> String {
+/// Returns the code for the user's scene at `address`. `preview` is the HTML of its picture.
+pub fn own_scene_code(page: &str, address: &str, scene: &SceneOutline, preview: &str) -> String {
+    // A slide tool counts its clicks before the figure has opened the file.
+    let counts = Vec::from_iter(scene.steps.iter().map(|step| step.stages.len().to_string()));
+    let attributes = format!("stages=\"{}\" src=\"{address}\"", counts.join(" "));
+    scene_code(page, &attributes, &format!("{}{preview}", base::xml::escape(&scene.title)))
+}
+
+fn scene_code(page: &str, attributes: &str, content: &str) -> String {
     format!(
-        "{}\n<orrery-cluster style=\"display: block; height: 480px\" {attribute}=\"{value}\">{}</orrery-cluster>",
+        "{}\n<orrery-cluster style=\"display: block; height: {SCENE_HEIGHT}px\" {attributes}>{content}</orrery-cluster>",
         script_tag(page),
-        base::xml::escape(title)
     )
 }
 
 /// Returns the tag that loads the element from the site of `page`.
 fn script_tag(page: &str) -> String {
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    format!("<script type=\"module\" src=\"{folder}/embed/orrery.js\"></script>")
+    format!(
+        "<script defer src=\"{folder}/embed/element.js\" onerror=\"{ON_SCRIPT_ERROR}\"></script>"
+    )
 }
 
 fn embed_code(link: &str, view: View, options: EmbedOptions, content: &str) -> String {
@@ -189,13 +222,15 @@ fn embed_code(link: &str, view: View, options: EmbedOptions, content: &str) -> S
 
 #[cfg(test)]
 mod tests {
+    use protocol::StepOutline;
+
     use super::*;
 
     fn check(options: EmbedOptions, expected: &str) {
         let link = "https://orrery.example/sub/index.html#13.abc.x";
         let code = embed_code(link, View::Service, options, "");
 
-        assert!(code.contains(" src=\"https://orrery.example/sub/embed/orrery.js\""), "{code}");
+        assert!(code.contains(" src=\"https://orrery.example/sub/embed/element.js\""), "{code}");
         assert!(code.contains(&format!("{expected} src=\"#13.abc.x\">")), "{code}");
         assert_eq!(code.lines().count(), 2);
     }
@@ -210,12 +245,18 @@ mod tests {
     }
 
     #[test]
-    fn a_scene_has_its_title_as_text() {
-        let code = scene_code("https://orrery.example/", "src", "#scene/1.a", "<Pods> & more");
-        assert!(
-            code.ends_with("\"#scene/1.a\">&lt;Pods&gt; &amp; more</orrery-cluster>"),
-            "{code}"
-        );
+    fn a_scene_has_its_stages_its_picture_and_its_title_as_text() {
+        let step =
+            |count| StepOutline { stages: vec![Default::default(); count], ..Default::default() };
+        let scene = SceneOutline {
+            title: "<Pods> & more".into(),
+            steps: vec![step(3), step(1)],
+            ..Default::default()
+        };
+
+        let code = own_scene_code("https://orrery.example/", "#scene/1.a", &scene, "<img>");
+        let end = "stages=\"3 1\" src=\"#scene/1.a\">&lt;Pods&gt; &amp; more<img></orrery-cluster>";
+        assert!(code.ends_with(end), "{code}");
     }
 
     #[test]

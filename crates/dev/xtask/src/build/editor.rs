@@ -2,7 +2,7 @@
 //! minify scripts and styles.
 
 use std::io::Write as _;
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
@@ -50,10 +50,23 @@ pub fn minify(kind: &str, text: Vec<u8>) -> Result<Vec<u8>> {
     if kind == "js" {
         esbuild.arg("--format=esm");
     }
+    transform(esbuild, &text).with_context(|| format!("minifying a {kind} file"))
+}
+
+/// Turns a module without imports into a classic script.
+pub fn as_classic_script(module: &str) -> Result<Vec<u8>> {
+    let mut esbuild = process::command("esbuild");
+    esbuild.args(["--format=iife", "--target=es2022", "--log-level=warning"]);
+    esbuild.arg("--define:import.meta.url=document.currentScript.src");
+    transform(esbuild, module.as_bytes())
+}
+
+/// Passes a text through esbuild.
+fn transform(mut esbuild: Command, text: &[u8]) -> Result<Vec<u8>> {
     let mut child = esbuild.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
     // This can't deadlock, because esbuild reads all its input before it writes.
-    child.stdin.take().context("esbuild has no stdin")?.write_all(&text)?;
+    child.stdin.take().context("esbuild has no stdin")?.write_all(text)?;
     let output = child.wait_with_output()?;
-    ensure!(output.status.success(), "esbuild failed to minify a {kind} file");
+    ensure!(output.status.success(), "esbuild failed");
     Ok(output.stdout)
 }

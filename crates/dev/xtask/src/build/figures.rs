@@ -17,26 +17,42 @@ pub fn frame() -> Result<Vec<u8>> {
 }
 
 /// Returns the custom element's files. `list` describes the still images.
+///
+/// `orrery.js` is a module, which another origin can load only with a CORS header. `element.js` is
+/// the same code as a classic script, which needs none.
 pub fn for_articles(list: &str) -> Result<Files> {
     let mut files = Files::new();
-    let script = element(&read("embed/orrery.js")?, &read("embed/element.css")?, list)?;
+    let source = super::editor::with_imports("web/embed/orrery.js")?;
+    let script = element(&source, &read("embed/element.css")?, list)?;
+    files.insert("embed/element.js".into(), super::editor::as_classic_script(&script)?);
     files.insert("embed/orrery.js".into(), script.into_bytes());
     files.insert("embed/orrery.d.ts".into(), read("embed/orrery.d.ts")?.into_bytes());
     Ok(files)
 }
 
-/// Returns the custom element's script, with the page's colors and each still image's view and
-/// description inlined.
+/// Returns the custom element's script, with the page's colors and each still image's view,
+/// description and stages inlined.
 fn element(script: &str, style: &str, list: &str) -> Result<String> {
     let colours = read("styles/tokens.css")?.replace(":root", ".figure");
     let stills = list.lines().filter_map(|line| {
         let [name, show, says] = line.splitn(3, '\t').collect::<Vec<_>>()[..] else { return None };
-        Some((name.to_owned(), json!({"show": show, "says": says})))
+        let mut still = json!({"show": show, "says": says});
+        if let Some(counts) = stage_counts(name) {
+            still["stages"] = counts.into();
+        }
+        Some((name.to_owned(), still))
     });
     let stills = serde_json::Value::Object(stills.collect());
     let script =
         replace_once(script, "\"STYLE\"", &serde_json::to_string(&format!("{style}{colours}"))?)?;
     replace_once(&script, "\"STILLS\"", &stills.to_string())
+}
+
+/// Returns the number of stages of each step, if an image is that of a scene, such as `scene/9-labels`.
+fn stage_counts(image: &str) -> Option<Vec<usize>> {
+    let (number, _) = image.strip_prefix("scene/")?.split_once('-')?;
+    let card = lessons::scene_cards().lines().nth(number.parse::<usize>().ok()?.checked_sub(1)?)?;
+    Some(lessons::SceneCard::parse(card)?.stage_counts)
 }
 
 /// Reads a text file in `web/`.
