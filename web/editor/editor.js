@@ -19,6 +19,7 @@ import { showApplied } from "./mistakes.js";
 import { asking, offsetOf } from "./model.js";
 import { Programs } from "./programs.js";
 import { replaceLines } from "./replace-lines.js";
+import { SceneLink, sceneMarks } from "./scene.js";
 import { isSystemFile } from "./system-files.js";
 import { explainTab, releaseTab } from "./tab-focus.js";
 import { Tree } from "./tree.js";
@@ -39,7 +40,8 @@ const CHANGE_MARGIN_PX = 100;
  * @typedef {{path: string, text: string, saved?: string, has_conflict?: boolean, is_locked?: boolean, is_markdown?: boolean, download?: string, folder?: string,
  *   is_scene?: boolean, program?: {vim: boolean, command?: number, rc?: string, commands?: string[]}, callouts?: import("./callouts.js").Callout[]}} ShownFile
  * @typedef {{tabs: {path: string, is_edited: boolean}[], file?: ShownFile, revision: number, last_edit: number, cursor?: {number: number, line: number}}} FileView
- * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string, cursor?: {number: number, line: number}}} PageState
+ * @typedef {{files: FileView, run: number, problems: import("./mistakes.js").Problem[], language: string, cursor?: {number: number, line: number},
+ *   scene_mistakes?: import("./mistakes.js").Problem[], clicked_part?: {number: number, part: string}}} PageState
  */
 
 /**
@@ -110,6 +112,7 @@ export class Editor {
     this.banner = new Banner(this);
     this.tree = new Tree(this);
     this.rendering = new Rendering(this);
+    this.scene = new SceneLink(this);
     const panes = make("div", { className: "panes" }, this.tree.dom, this.view.dom, this.rendering.dom);
     this.root.append(this.header.dom, this.banner.dom, make("div", { className: "body" }, panes), this.rendering.status, this.programs.line);
 
@@ -158,7 +161,7 @@ export class Editor {
     this.hasPendingSave = false;
 
     this.showFile(keepsSave ? { ...file, saved: this.file.saved } : file, isOtherRun);
-    for (const part of [this.header, this.banner, this.tree, this.rendering, this.programs]) part.draw();
+    for (const part of [this.header, this.banner, this.tree, this.rendering, this.programs, this.scene]) part.draw();
 
     const problems = JSON.stringify(state.problems);
     if (problems !== this.problems && !file.folder && !isSource(file.path)) showApplied(this.view, state.problems);
@@ -259,6 +262,7 @@ export class Editor {
       lockSlot.of([]),
       basics,
       callouts,
+      sceneMarks,
       fieldLinks(this.link.host),
       syntaxOf(typedPath(this.file)),
       searchPhrases((id) => this.message(id)),
@@ -280,6 +284,7 @@ export class Editor {
   /** @param {import("@codemirror/view").ViewUpdate} update */
   changed({ docChanged, selectionSet, transactions, state }) {
     if (docChanged || selectionSet) this.programs.notify(docChanged ? "" : this.programs.notice);
+    if (docChanged || selectionSet) this.scene.reportCursor(docChanged);
     if (!docChanged || transactions.some((transaction) => transaction.annotation(fromWorker))) return;
 
     const { text, program } = this.file;

@@ -22,7 +22,7 @@ const applied = StateEffect.define();
 /** @type {import("@codemirror/state").StateEffectType<boolean>} */
 const focused = StateEffect.define();
 
-class Explanation extends WidgetType {
+export class Explanation extends WidgetType {
   /** @param {Problem} problem */
   constructor(problem) {
     super();
@@ -48,7 +48,7 @@ class ClassMarker extends GutterMarker {
     this.elementClass = className;
   }
 }
-const lineMarker = new ClassMarker("mistaken");
+export const lineMarker = new ClassMarker("mistaken");
 const explanationMarker = new ClassMarker("explained");
 
 /** @type {StateField<Mistakes>} */
@@ -81,7 +81,7 @@ const mistakes = StateField.define({
  * @param {import("@codemirror/state").Line} line
  * @param {WidgetType} widget
  */
-function blockBelow(doc, line, widget) {
+export function blockBelow(doc, line, widget) {
   if (line.number === doc.lines) return Decoration.widget({ widget, block: true, side: 1 }).range(line.to);
   return Decoration.widget({ widget, block: true, side: -1 }).range(line.to + 1);
 }

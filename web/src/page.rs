@@ -27,6 +27,7 @@ mod present;
 mod run;
 mod saving;
 mod scene;
+mod scene_preview;
 mod simulator;
 mod sizes;
 mod step;
@@ -68,6 +69,7 @@ pub use present::{Overlay, PresentAction, PresentState};
 pub use run::{OpeningState, RunState};
 pub use saving::use_saving_state;
 pub use scene::{OutputPlace, Picture};
+pub use scene_preview::{ClickedPart, SceneCheck, ScenePreviewAction, ScenePreviewState};
 pub use simulator::{CrashLog, Phase, REPORTS_MAX, SimulatorAction, SimulatorState};
 pub use sizes::{Divider, Sizes, WindowSize, is_window_narrow, window_size};
 pub use still::Still;
@@ -184,6 +186,8 @@ pub enum Action {
     Terminal(TerminalAction),
     /// Loads text into the editor.
     Edit(String),
+    /// Changes the preview of the scene file in the editor.
+    ScenePreview(ScenePreviewAction),
     /// Sets the command whose change the manifest previews.
     Preview(Option<yew::AttrValue>),
     /// Changes the event filter.
@@ -224,6 +228,7 @@ impl Reducible for Page {
             Action::Tutorial(action) => page.apply_tutorial(action),
             Action::Terminal(action) => page.apply_terminal(action),
             Action::Edit(text) => page.edit("", &text),
+            Action::ScenePreview(action) => page.apply_scene_preview(action),
             Action::Preview(line) => page.run.previewed_command = line,
             Action::Filter(filter) => page.filter = filter,
             Action::DraftValidated(file, errors) => page.draft_validated(&file, errors),

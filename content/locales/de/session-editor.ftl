@@ -36,3 +36,11 @@ manifest-more-lines =
         [one] 1 weitere Zeile
        *[other] { $count } weitere Zeilen
     }
+
+## The preview of a scene file
+
+scene-preview-stage =
+    { $count ->
+        [one] Schritt { $step }
+       *[other] Schritt { $step }, Stufe { $stage } von { $count }
+    }

@@ -60,6 +60,20 @@ web-editor-errors = { $count } Fehler
 web-editor-line = Zeile { $line }
 web-editor-line-column = Zeile { $line }, Spalte { $column }
 
+web-scene-preview = Szenenvorschau
+web-scene-preview-click = Klick auf eine Form fügt sie ein
+web-scene-preview-playing = Wird abgespielt…
+web-scene-preview-outdated = Letztes Bild vor dem Fehler
+web-scene-preview-none = Wegen eines Fehlers kein Bild
+web-scene-check-playing = Die Szene wird geprüft…
+web-scene-check-invalid = Die Szene lässt sich erst abspielen, wenn ihre Fehler behoben sind.
+web-scene-check-failed = Die Szene konnte nicht geprüft werden: { $reason }
+web-scene-check-passed = Die Szene hat keine Fehler.
+web-scene-check-mistakes = { $count ->
+    [one] 1 Fehler
+   *[other] { $count } Fehler
+}
+
 web-faults-menu = Störung
 web-faults-menu-suffix = auslösen
 web-faults-restore = Wiederherstellen

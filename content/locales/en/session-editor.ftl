@@ -36,3 +36,11 @@ manifest-more-lines =
         [one] 1 more line
        *[other] { $count } more lines
     }
+
+## The preview of a scene file
+
+scene-preview-stage =
+    { $count ->
+        [one] Step { $step }
+       *[other] Step { $step }, stage { $stage } of { $count }
+    }

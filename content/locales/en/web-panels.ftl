@@ -60,6 +60,20 @@ web-editor-errors = { $count } errors
 web-editor-line = Line { $line }
 web-editor-line-column = Line { $line }, column { $column }
 
+web-scene-preview = Scene preview
+web-scene-preview-click = Click a shape to insert its part
+web-scene-preview-playing = Playing…
+web-scene-preview-outdated = Last picture before the error
+web-scene-preview-none = Fix the error to see this stage
+web-scene-check-playing = Checking the scene…
+web-scene-check-invalid = The scene can't be played until its errors are fixed.
+web-scene-check-failed = The scene couldn't be checked: { $reason }
+web-scene-check-passed = The scene has no mistakes.
+web-scene-check-mistakes = { $count ->
+    [one] 1 mistake
+   *[other] { $count } mistakes
+}
+
 web-faults-menu = Break
 web-faults-menu-suffix = something
 web-faults-restore = Restore

@@ -6,6 +6,7 @@ mod form;
 mod header;
 mod image;
 mod outline;
+mod scene_preview;
 mod step;
 mod validation;
 
@@ -20,6 +21,7 @@ pub use drafts::{MyLessons, open};
 use form::StepForm;
 pub use header::header;
 use outline::Outline;
+pub use scene_preview::ScenePreview;
 pub use validation::LinkValidation;
 
 /// Properties of [`Author`].

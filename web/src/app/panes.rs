@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::dialogs::Dialogs;
 use super::header::Header;
 use super::visit;
-use crate::activities::author::Author;
+use crate::activities::author::{Author, ScenePreview};
 use crate::activities::learn::Learn;
 use crate::activities::learn::exam::ExamBanner;
 use crate::activities::present;
@@ -132,6 +132,13 @@ pub fn teach(page: &Page) -> Html {
 
 /// Renders the diagram area, with the controls that choose what it shows.
 pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
+    if let Some(file) = page.edited_scene() {
+        let (text, state) = (file.text.clone(), page.editor.scene.clone());
+        return deferred::html(
+            || html! { <ScenePreview key={file.path.as_str()} {text} {state} /> },
+        );
+    }
+
     let (time, selected) = (&page.run.time, &page.run.details.selected);
     let scene = page.tutorial_scene();
 

@@ -77,7 +77,7 @@ fn files(page: &Page) -> Html {
     when_needed(page, Tab::Files, || {
         html! {
             <Editor files={editor.files.clone()} run={editor.files_run} applied={run.applied.clone()} change={run.edited}
-                cursor={editor.cursor_request()} />
+                cursor={editor.cursor_request()} scene={page.edited_scene().map(|_| editor.scene.clone())} />
         }
     })
 }

@@ -7,7 +7,7 @@ use protocol::{AppliedLine, CursorRequest, FileMessage, FileView, Problem};
 use yew::AttrValue;
 
 use super::notice_action::NoticeAction;
-use super::{Notice, Page, Tab};
+use super::{Notice, Page, ScenePreviewState, Tab};
 
 /// The editor's content. The worker announces each run's files itself, with [`FileMessage::Load`].
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -18,6 +18,8 @@ pub struct EditorState {
     pub files: Rc<FileView>,
     /// The number of the run that `files` belongs to.
     pub files_run: u32,
+    /// The preview of the file in front, if that is a scene.
+    pub scene: Rc<ScenePreviewState>,
 }
 
 impl EditorState {
@@ -91,6 +93,11 @@ impl Page {
         let front = |view: &FileView| view.file.as_ref().map(|file| file.text.clone());
         if !self.editor.files.tabs.is_empty() && front(&view) != front(&self.editor.files) {
             self.run.applied = None;
+        }
+
+        let path = |view: &FileView| view.file.as_ref().map(|file| file.path.clone());
+        if path(&view) != path(&self.editor.files) {
+            self.editor.scene = Rc::default();
         }
 
         let is_first_view = self.editor.files.file.is_none();

@@ -15,6 +15,8 @@ pub struct LayoutState {
     pub tab: Tab,
     /// The tab that was open before Details, to which closing Details returns.
     behind_details: Tab,
+    /// The tab that was open before Diagram.
+    behind_diagram: Tab,
     /// Whether a lesson shows the editor, because its step names a file or the user opened one.
     pub has_editor: bool,
     /// Whether the diagram and the layout have been set up for the current lesson step.
@@ -231,6 +233,19 @@ impl Page {
             && matches!(self.arrangement(), Arrangement::Columns | Arrangement::Exam)
     }
 
+    /// Returns whether the editor is on screen, or only the diagram has taken its place.
+    pub(super) fn is_editing(&self) -> bool {
+        let LayoutState { tab, behind_diagram, .. } = self.layout;
+        let is_behind_diagram =
+            tab == Tab::Files || tab == Tab::Diagram && behind_diagram == Tab::Files;
+
+        match self.arrangement() {
+            Arrangement::Covered | Arrangement::Present => self.shows(Tab::Files),
+            Arrangement::Columns => tab == Tab::Files,
+            _ => self.shows(Tab::Files) || is_behind_diagram,
+        }
+    }
+
     /// Returns whether a pane is on screen.
     pub fn shows(&self, tab: Tab) -> bool {
         let front = self.front_tab();
@@ -272,6 +287,9 @@ impl Page {
 
         if tab == Tab::Details && self.layout.tab != Tab::Details {
             self.layout.behind_details = self.layout.tab;
+        }
+        if tab == Tab::Diagram && self.layout.tab != Tab::Diagram {
+            self.layout.behind_diagram = self.layout.tab;
         }
         self.layout.tab = tab;
     }

@@ -94,7 +94,7 @@ impl Page {
             Message::Rebuilding | Message::NewActivity => {}
             // The editor script handles `Editor`. The Teach page gets `Graded` from its own
             // worker.
-            Message::Editor(_) | Message::Graded { .. } => {}
+            Message::Editor(_) | Message::ScenePreview(_) | Message::Graded { .. } => {}
         }
     }
 

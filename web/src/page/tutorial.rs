@@ -82,7 +82,8 @@ impl Page {
     pub fn tutorial_scene(&self) -> Option<usize> {
         let tutorial = self.shown_tutorial().filter(|tutorial| tutorial.check.is_none())?;
         let section = tutorial.section()?;
-        if self.shows(Tab::Diagram) { tutorial.scene_of(section) } else { None }
+        let has_place = self.shows(Tab::Diagram) && self.edited_scene().is_none();
+        if has_place { tutorial.scene_of(section) } else { None }
     }
 
     pub(super) fn apply_tutorial(&mut self, action: TutorialAction) {

@@ -17,7 +17,10 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::page::{Action, Applied, Bus, LayoutAction, NavigationAction, Notice, Tab};
+use crate::page::{
+    Action, Applied, Bus, ClickedPart, LayoutAction, NavigationAction, Notice, SceneCheck,
+    ScenePreviewAction, ScenePreviewState, Tab,
+};
 use crate::widgets::follow::Follow;
 use crate::widgets::prompt::KeyRow;
 
@@ -39,6 +42,9 @@ pub struct EditorProps {
     pub change: Option<u32>,
     /// Where the cursor should move to.
     pub cursor: Option<CursorRequest>,
+    /// The preview, while the file in front has one.
+    #[prop_or_default]
+    pub scene: Option<Rc<ScenePreviewState>>,
 }
 
 /// What the script shows.
@@ -49,6 +55,24 @@ struct ScriptState<'a> {
     problems: &'a [Problem],
     language: &'a str,
     cursor: Option<CursorRequest>,
+    /// The mistakes of a scene, once its current text has been played.
+    scene_mistakes: Option<&'a [Problem]>,
+    clicked_part: Option<&'a ClickedPart>,
+}
+
+impl<'a> ScriptState<'a> {
+    fn new(props: &'a EditorProps, language: &'a str) -> ScriptState<'a> {
+        let scene = props.scene.as_deref();
+        ScriptState {
+            files: &props.files,
+            run: props.run,
+            problems: props.applied.as_ref().map_or(&[], |applied| &applied.problems),
+            language,
+            cursor: props.cursor,
+            scene_mistakes: scene.and_then(ScenePreviewState::mistakes),
+            clicked_part: scene.and_then(|scene| scene.clicked.as_ref()),
+        }
+    }
 }
 
 /// What the script asks of the page.
@@ -61,6 +85,10 @@ enum ScriptRequest {
     Notify(String),
     /// Brings the editor on screen.
     Show,
+    /// The cursor of a scene file has moved to this line.
+    SceneCursor(u32),
+    /// A scene file has changed, and its cursor is on this line.
+    SceneEdited(u32),
 }
 
 /// Renders the editor and the result of the last apply.
@@ -77,10 +105,7 @@ pub fn Editor(props: &EditorProps) -> Html {
     {
         let host = host.clone();
         use_effect_with((props.clone(), bus.language.clone()), move |(props, language)| {
-            let problems = props.applied.as_ref().map_or(&[][..], |applied| &applied.problems);
-            let EditorProps { run, cursor, .. } = *props;
-            let state = ScriptState { files: &props.files, run, problems, language, cursor };
-            update_script(&host, &state, &callbacks);
+            update_script(&host, &ScriptState::new(props, language), &callbacks);
         });
     }
 
@@ -99,6 +124,9 @@ pub fn Editor(props: &EditorProps) -> Html {
             <div class="result">
                 if is_lesson && lines.is_empty() && problems.is_empty() {
                     <p class="quiet">{ t!("web-editor-lesson-live") }</p>
+                }
+                if let Some(scene) = &props.scene && problems.is_empty() {
+                    <p id="scene-check" class="quiet">{ scene_check(&scene.check) }</p>
                 }
                 if let Some(path) = markdown_file {
                     <button type="button" class="link" onclick={read_as_tutorial(&bus, path)}>{ t!("web-tutorial-open") }</button>
@@ -152,9 +180,39 @@ fn request_handler(bus: Bus) -> JsValue {
         Ok(ScriptRequest::Apply(yaml)) => bus.send.emit(Command::Apply { yaml }),
         Ok(ScriptRequest::Notify(text)) => bus.act.emit(Action::toast(Notice::bad(text))),
         Ok(ScriptRequest::Show) => bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files))),
+        Ok(ScriptRequest::SceneCursor(line)) => {
+            bus.act.emit(Action::ScenePreview(ScenePreviewAction::Cursor(line)))
+        }
+        Ok(ScriptRequest::SceneEdited(line)) => {
+            bus.act.emit(Action::ScenePreview(ScenePreviewAction::Edited(line)))
+        }
         Err(error) => bus.act.emit(Action::toast(Notice::bad(error.to_string()))),
     };
     Closure::<dyn Fn(JsValue)>::new(handle).into_js_value()
+}
+
+/// Renders the state of a scene's check, with a button that leads to each line with a mistake.
+fn scene_check(check: &SceneCheck) -> Html {
+    let mistakes = match check {
+        SceneCheck::Waiting | SceneCheck::Playing => return t!("web-scene-check-playing").into(),
+        SceneCheck::Invalid => return t!("web-scene-check-invalid").into(),
+        SceneCheck::Failed(reason) => return t!("web-scene-check-failed", reason).into(),
+        SceneCheck::Done(mistakes) if mistakes.is_empty() => {
+            return t!("web-scene-check-passed").into();
+        }
+        SceneCheck::Done(mistakes) => mistakes,
+    };
+
+    let mut lines: Vec<u32> = mistakes.iter().map(|mistake| mistake.line).collect();
+    lines.dedup();
+    html! {
+        <>
+            <strong>{ t!("web-scene-check-mistakes", count = mistakes.len()) }</strong>
+            for line in lines {
+                <button type="button" class="link" data-line={line.to_string()} data-column="0">{ t!("web-editor-line", line) }</button>
+            }
+        </>
+    }
 }
 
 /// Renders an error. The script moves the cursor when its position is clicked.

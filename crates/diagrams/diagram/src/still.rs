@@ -7,6 +7,7 @@
 mod article;
 mod drawing;
 mod futures;
+mod part_targets;
 mod viewer;
 
 use base::shell_lines::joined_lines;

@@ -224,6 +224,8 @@ pub enum Command {
     Class(crate::ClassCommand),
     /// Controls the lesson editor.
     Author(crate::AuthorCommand),
+    /// Plays the scene file in the editor. The page sends this to a worker of its own.
+    PreviewScene(crate::PreviewRequest),
     /// Switches the interface language. Holds the language's concatenated Fluent catalogs, or is
     /// empty for English. The worker resends everything that contains text. Never logged or
     /// replayed.

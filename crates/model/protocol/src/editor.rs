@@ -1,5 +1,7 @@
 //! Requests and responses for the manifest editor: validation, completion, diffs and templates.
 
+use std::ops::Range;
+
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
@@ -40,6 +42,17 @@ pub enum Ask {
         /// Pasted text, or the contents of a file.
         text: String,
     },
+    /// Names a part of a diagram at the cursor of a scene file.
+    InsertPart {
+        /// The file.
+        text: String,
+        /// The cursor's 1-based line.
+        line: u32,
+        /// The 1-based columns that are selected on that line. Empty at the cursor if none are.
+        columns: Range<u32>,
+        /// The part, such as `pod/default/web`.
+        part: String,
+    },
     /// Returns a starter manifest for each kind.
     Templates,
     /// Lists the files in the home directory.
@@ -76,6 +89,13 @@ pub enum EditorReply {
     },
     /// The cleaned manifest.
     Text(String),
+    /// The cursor's line after an insertion.
+    Line {
+        /// Its text.
+        text: String,
+        /// The cursor's new 1-based column.
+        column: u32,
+    },
     /// The starter manifests.
     Templates(Vec<Template>),
     /// The paths of files.

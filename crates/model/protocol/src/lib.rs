@@ -42,6 +42,7 @@ mod reader;
 mod resilience;
 mod resources;
 mod scene;
+mod scene_preview;
 mod terminal;
 mod text;
 mod time;
@@ -115,6 +116,7 @@ pub use scene::{
     SceneCommand, SceneMessage, SceneOutline, SceneStatus, StageCard, StageOutline, StepOutline,
     TaskState, minutes_to_present,
 };
+pub use scene_preview::{PreviewMessage, PreviewRequest, StagePicture};
 pub use terminal::{
     AttachedCommand, Completion, EditorProgram, Mention, Reads, ReplayedCommand, ReplayedEntry,
     TerminalCommand, TerminalMessage,

@@ -319,6 +319,9 @@ pub enum Message {
     /// An update for the lesson editor.
     #[serde(deserialize_with = "crate::modules::Rest::read")]
     Author(crate::AuthorMessage),
+    /// An answer to [`Command::PreviewScene`](crate::Command::PreviewScene).
+    #[serde(deserialize_with = "crate::modules::Rest::read")]
+    ScenePreview(crate::PreviewMessage),
     /// A submission code for the teacher.
     #[serde(rename = "HandIn")]
     Submission {

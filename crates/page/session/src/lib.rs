@@ -38,6 +38,7 @@ pub use host::{CrashRecord, Host, Next};
 pub use observe::faults::of_page as cluster_fault;
 pub use observe::problems::ProblemWatcher;
 pub use still::scene_check::{SceneCheck, check_scene};
+pub use still::scene_preview::preview_scene;
 
 i18n::catalog!(
     "../../..",

@@ -1,6 +1,7 @@
 //! Runs a session without a page, to take still images of its diagrams.
 
 pub(crate) mod scene_check;
+pub(crate) mod scene_preview;
 
 use diagram::still::{SceneStills, Simulator, Still, Viewer};
 use protocol::{

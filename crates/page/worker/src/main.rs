@@ -125,6 +125,11 @@ fn command(event: &MessageEvent) {
     if let Command::Editor(question) = command {
         return send(&HOST.with_borrow_mut(|host| host.answer(question)));
     }
+    if let Command::PreviewScene(request) = command {
+        return session::preview_scene(&request, &mut |answer| {
+            send(&Message::ScenePreview(answer))
+        });
+    }
     let messages = HOST.with_borrow_mut(|host| {
         RECORD.with_borrow_mut(|record| record.before(host, &command));
         host.handle(command, &now, &memory);

@@ -32,6 +32,10 @@ impl Workspace {
                 EditorReply::Remarks(notes)
             }
             Ask::Clean { text } => EditorReply::Text(editor::clean(&text)),
+            Ask::InsertPart { text, line, columns, part } => {
+                let columns = columns.start as usize..columns.end as usize;
+                editor::insert_part(&text, line as usize, columns, &part)
+            }
             Ask::Paths => {
                 let files = run.map(|run| self.files(run)).unwrap_or_default();
                 EditorReply::Paths(files.keys().map(ToString::to_string).collect())

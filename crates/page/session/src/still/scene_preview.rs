@@ -1,0 +1,76 @@
+//! Plays the scene file in the editor, for a picture of each stage and the lines of its mistakes.
+
+#[cfg(test)]
+mod tests;
+
+use diagram::Size;
+use diagram::still::{Still, sentence_html, symbols};
+use i18n::t;
+use protocol::{PreviewMessage, PreviewRequest, Problem, StagePicture};
+use scenario::{Scene, SceneMistake, SceneSourceMap};
+
+use super::scene_check::review;
+
+/// Finding a mistake's line parses the file again, so later ones wait until these are fixed.
+const MISTAKES_MAX: usize = 100;
+
+/// Answers a request from the editor. Each message is passed to `send` as soon as it's ready.
+pub fn preview_scene(request: &PreviewRequest, send: &mut dyn FnMut(PreviewMessage)) {
+    let Ok(scene) = Scene::parse(&request.text) else { return send(PreviewMessage::Invalid) };
+    let source_map = scene.source_map();
+    let pane = Size { w: request.width.into(), h: request.height.into() };
+
+    let result = review(&scene, &mut |index, still| {
+        send(PreviewMessage::Stage(Box::new(picture(&scene, &source_map, index, still, pane))));
+    });
+    let mistakes = result.map_or_else(|refusal| vec![refusal], |review| review.mistakes);
+
+    let mistakes = mistakes.into_iter().take(MISTAKES_MAX);
+    let mut problems: Vec<Problem> =
+        mistakes.map(|mistake| problem(&source_map, mistake)).collect();
+    base::sort::by_key(&mut problems, |problem| problem.line);
+    send(PreviewMessage::Checked(problems));
+}
+
+fn picture(
+    scene: &Scene,
+    source_map: &SceneSourceMap<'_>,
+    index: usize,
+    mut still: Still,
+    pane: Size,
+) -> StagePicture {
+    let (address, stage) = scene.stages(0).nth(index).expect("the scene has this stage");
+    let step = &scene.outline.steps[address.step];
+    let title = t!(
+        "scene-preview-stage",
+        step = step.name,
+        stage = address.stage + 1,
+        count = step.stages.len()
+    );
+
+    // The check plays on from one step to the next, but each step starts without a command.
+    let step_so_far = &scene.steps[index - address.stage..=index];
+    if step_so_far.iter().all(|stage| stage.timeline.is_empty()) {
+        still.command = None;
+    }
+
+    let drawing = still.html(pane);
+    let lines = source_map.lines_of(index);
+    StagePicture {
+        lines: lines.start as u32..lines.end as u32,
+        title,
+        sentence: sentence_html(stage),
+        drawing: symbols(&drawing) + &drawing + &still.part_targets(pane),
+        command: still.command_html(),
+    }
+}
+
+fn problem(source_map: &SceneSourceMap<'_>, mistake: SceneMistake) -> Problem {
+    let position = source_map.position(mistake.place);
+    Problem {
+        line: position.line as u32,
+        column: position.column as u32,
+        message: mistake.message,
+        advice: String::new(),
+    }
+}
