@@ -62,6 +62,7 @@ pub(crate) struct Workspace {
     editor: EditorState,
     folders: Vec<Folder>,
     repositories: reading::Repositories,
+    /// See [`Workspace::folders_revision`].
     folders_revision: u32,
     /// The downloads of the command that is about to run.
     due_downloads: Vec<cluster::Command>,
@@ -88,6 +89,7 @@ pub(crate) struct Workspace {
     answer_manifests: Option<(BranchId, Vec<Str>)>,
     /// Whether the page is a figure, which doesn't open those manifests.
     is_for_figure: bool,
+    /// The page's number of the last edit that has arrived.
     last_edit: u32,
     sent: view::Sent,
 }

@@ -6,7 +6,7 @@ mod tests;
 mod view;
 
 use base::Duration;
-use drill::{Fix, ImageSetting, Options, Report, Runner, Source, Test, Upgrades, formats};
+use drill::{Finding, Fix, ImageSetting, Options, Report, Runner, Source, Test, Upgrades, formats};
 use i18n::t;
 use protocol::{EditorReply, Export, Message, ResilienceCommand, ResilienceMessage};
 
@@ -19,6 +19,9 @@ use crate::workspace::folder::Revision;
 const SLICE_MS: f64 = 24.0;
 /// Minimum milliseconds between updates of the view while the test runs.
 const UPDATE_MS: f64 = 400.0;
+
+/// The longest delay of kube-proxy that the form accepts.
+const PROXY_DELAY_MS_MAX: i64 = 60_000;
 
 /// The state of the Resilience test view.
 #[derive(Default)]
@@ -41,6 +44,39 @@ pub(crate) struct Resilience {
     updated_ms: f64,
 }
 
+/// A button of the view.
+enum Action {
+    TestCluster,
+    TestFile,
+    Again,
+    Cancel,
+    New,
+    ToggleSettings,
+    /// Opens the finding with this index.
+    Select(usize),
+    OpenFix,
+    Download,
+}
+
+impl Action {
+    /// Reads the `value` attribute of a button.
+    fn parse(value: &str) -> Option<Action> {
+        let (name, argument) = value.split_once(' ').unwrap_or((value, ""));
+        Some(match name {
+            "test-cluster" => Action::TestCluster,
+            "test-file" => Action::TestFile,
+            "again" => Action::Again,
+            "cancel" => Action::Cancel,
+            "new" => Action::New,
+            "settings" => Action::ToggleSettings,
+            "select" => Action::Select(argument.parse().unwrap_or(0)),
+            "open-fix" => Action::OpenFix,
+            "download" => Action::Download,
+            _ => return None,
+        })
+    }
+}
+
 impl Resilience {
     /// Handles a button of the view.
     pub fn handle(
@@ -51,56 +87,38 @@ impl Resilience {
         out: &mut Outbox,
     ) {
         self.read_settings(&command.fields);
-        let front = run.map(|run| workspace.front(run)).unwrap_or_default();
-        let file = Source { name: front.path, text: front.text, rendered: false };
 
-        match command.action.split_once(' ').unwrap_or((&command.action, "")) {
-            ("test-cluster", _) => self.test_cluster(run),
-            ("again", _) if self.tests_cluster => self.test_cluster(run),
+        match Action::parse(&command.action) {
+            Some(Action::TestCluster) => self.test_cluster(run),
+            Some(Action::Again) if self.tests_cluster => self.test_cluster(run),
             // A finding's replay is another run, which doesn't have the tested file.
-            ("again", _) if !workspace.has_tabs() && self.source.is_some() => {
+            Some(Action::Again) if !workspace.has_tabs() && self.source.is_some() => {
                 self.start(self.source.clone())
             }
-            ("test-file" | "again", _) => {
-                self.tests_cluster = false;
-                self.options.upgrades = Upgrades::default();
-                match front.folder {
-                    Some(folder) => {
-                        let render = |revision| workspace.render_folder(&file.name, revision, run);
-                        self.test_folder(&folder, render(Revision::First), render(Revision::Next))
-                    }
-                    None => self.start(Some(file)),
-                }
-            }
-            ("cancel", _) => {
+            Some(Action::TestFile | Action::Again) => self.test_file(workspace, run),
+            Some(Action::Cancel) => {
                 self.update_report();
                 self.is_canceled = self.running.take().is_some();
             }
-            ("new", _) => (self.report, self.running, self.shows_settings) = (None, None, false),
-            ("settings", _) => self.shows_settings = !self.shows_settings,
-            ("select", number) => {
-                self.selected = number.parse().unwrap_or(0);
+            Some(Action::New) => {
+                self.report = None;
+                self.running = None;
                 self.shows_settings = false;
             }
-            ("open-fix", _) => {
-                let message = self.open_fix(&file);
-                if let Some(Message::Resilience(ResilienceMessage::Edit { name, text, .. })) =
-                    &message
-                    && let Some(run) = run
-                    && *name == file.name
-                    && workspace.has_tabs()
-                {
-                    workspace.edit(name, &file.text, text.clone(), run);
+            Some(Action::ToggleSettings) => self.shows_settings = !self.shows_settings,
+            Some(Action::Select(index)) => {
+                self.selected = index;
+                self.shows_settings = false;
+            }
+            Some(Action::OpenFix) => self.open_fix(workspace, run, out),
+            Some(Action::Download) => {
+                if let Some(report) = self.results() {
+                    out.push(Message::Resilience(ResilienceMessage::Download(report_export(
+                        report,
+                    ))));
                 }
-                // The fix is only in the editor, so Run again has to test that.
-                self.tests_cluster &= !matches!(message, Some(Message::Resilience(_)));
-                out.extend(message);
             }
-            ("download", _) => {
-                let export = self.results().map(report_export);
-                out.extend(export.map(ResilienceMessage::Download).map(Message::Resilience));
-            }
-            _ => {}
+            None => {}
         }
 
         out.push(self.view());
@@ -115,7 +133,9 @@ impl Resilience {
         let is_done = test.is_done();
         if is_done || begun - self.updated_ms >= UPDATE_MS {
             self.update_report();
-            self.running.take_if(|_| is_done);
+            if is_done {
+                self.running = None;
+            }
             self.updated_ms = clock();
             out.push(self.view());
         }
@@ -126,6 +146,21 @@ impl Resilience {
         self.tests_cluster = true;
         self.options.upgrades = Upgrades::default();
         self.start(run.map(|run| export::source(run.cluster())));
+    }
+
+    /// Tests the file in the editor, or the opened folder that it's in.
+    fn test_file(&mut self, workspace: &Workspace, run: Option<&Run>) {
+        self.tests_cluster = false;
+        self.options.upgrades = Upgrades::default();
+
+        let file = run.map(|run| workspace.front(run)).unwrap_or_default();
+        match file.folder {
+            Some(folder) => {
+                let render = |revision| workspace.render_folder(&file.path, revision, run);
+                self.test_folder(&folder, render(Revision::First), render(Revision::Next))
+            }
+            None => self.start(Some(Source { name: file.path, text: file.text, rendered: false })),
+        }
     }
 
     /// Tests what an opened folder renders to, given its first and its next revision.
@@ -144,20 +179,28 @@ impl Resilience {
                 self.options.upgrades.add_chart(std::slice::from_ref(&source), next);
                 self.start(Some(source));
             }
-            Err(status) => (self.running, self.report) = (None, Some(Err(status))),
+            Err(status) => self.fail(status),
         }
     }
 
     fn start(&mut self, source: Option<Source>) {
-        (self.is_canceled, self.shows_settings, self.selected) = (false, false, 0);
+        self.is_canceled = false;
+        self.shows_settings = false;
+        self.selected = 0;
         self.options.cluster =
             self.nodes.map(|nodes| format!("nodes: {nodes}")).unwrap_or_default();
         self.source.clone_from(&source);
+
         match Test::new(Vec::from_iter(source), self.options.clone()) {
             Ok(test) => self.running = Some(Box::new((test, Runner::default()))),
-            Err(error) => (self.running, self.report) = (None, Some(Err(error))),
+            Err(error) => self.fail(error),
         }
         self.update_report();
+    }
+
+    fn fail(&mut self, reason: String) {
+        self.running = None;
+        self.report = Some(Err(reason));
     }
 
     fn results(&self) -> Option<&Report> {
@@ -167,8 +210,15 @@ impl Resilience {
     /// Refreshes the results. A finding that the user opened stays open, although others come first.
     fn update_report(&mut self) {
         let Some((test, _)) = self.running.as_deref() else { return };
-        let opened = self.results().and_then(|report| report.findings.get(self.selected));
-        let class = opened.filter(|_| self.selected > 0).map(|finding| finding.class);
+
+        // The first finding is open by default, whichever it is.
+        let mut class = None;
+        if self.selected > 0
+            && let Some(report) = self.results()
+        {
+            class = report.findings.get(self.selected).map(|finding| finding.class);
+        }
+
         self.report = Some(test.report());
         let findings = self.results().map_or(&[][..], |report| &report.findings);
         if findings.get(self.selected).map(|finding| finding.class) != class {
@@ -177,26 +227,36 @@ impl Resilience {
         }
     }
 
-    /// Returns the message that opens the tested file with the selected fix, unless that would
-    /// discard what the user has typed since.
-    fn open_fix(&self, file: &Source) -> Option<Message> {
-        let (findings, tested) = (&self.results()?.findings, self.source.as_ref()?);
-        let fixed = findings.get(self.selected)?.fix.as_ref()?.sources.first()?;
-        let mut known = findings.iter().filter_map(|finding| finding.fix.as_ref()?.sources.first());
-        if tested.name == file.name
-            && tested.text != file.text
-            && known.all(|other| other.text != file.text)
-        {
-            return Some(Message::Notice { text: t!("resilience-file-changed").into() });
+    /// Opens the tested file with the selected fix, unless that would discard what the user has typed
+    /// since.
+    fn open_fix(&mut self, workspace: &mut Workspace, run: Option<&Run>, out: &mut Outbox) {
+        let Some(report) = self.results() else { return };
+        let Some(tested) = &self.source else { return };
+        let Some(fixed) = report.findings.get(self.selected).and_then(fixed_file) else { return };
+
+        let file = run.map(|run| workspace.front(run)).unwrap_or_default();
+        let has_a_fix =
+            report.findings.iter().filter_map(fixed_file).any(|fixed| fixed.text == file.text);
+        if tested.name == file.path && tested.text != file.text && !has_a_fix {
+            return out.notice(t!("resilience-file-changed"));
         }
 
+        if let Some(run) = run
+            && fixed.name == file.path
+            && workspace.has_tabs()
+        {
+            workspace.edit(&fixed.name, &file.text, fixed.text.clone(), run);
+        }
         let lines = tested.text.lines().zip(fixed.text.lines());
         let unchanged = lines.take_while(|(before, after)| before == after).count();
-        Some(Message::Resilience(ResilienceMessage::Edit {
+        out.push(Message::Resilience(ResilienceMessage::Edit {
             name: fixed.name.clone(),
             text: fixed.text.clone(),
             line: unchanged as u32 + 1,
-        }))
+        }));
+
+        // The fix is only in the editor, so Run again has to test that.
+        self.tests_cluster = false;
     }
 
     /// Reads the assumptions form, if it was on screen.
@@ -205,6 +265,7 @@ impl Resilience {
         if fields.iter().any(|(name, _)| name == "seeds") {
             self.options.images.clear();
         }
+
         for (name, value) in fields {
             let value = value.trim();
             let count = value.parse::<u32>().ok().map(|count| count.clamp(1, Options::COUNT_MAX));
@@ -215,7 +276,8 @@ impl Resilience {
                 (["rate"], Some(count)) => options.rate = count,
                 (["clients"], Some(count)) => options.clients = count,
                 (["delay"], Some(_)) => {
-                    options.proxy_delay = Duration::millis(value.parse().unwrap_or(0).min(60_000));
+                    options.proxy_delay =
+                        Duration::millis(value.parse().unwrap_or(0).min(PROXY_DELAY_MS_MAX));
                 }
                 ([workload, container, field], _) if !value.is_empty() => {
                     let [workload, container, field, value] =
@@ -226,6 +288,11 @@ impl Resilience {
             }
         }
     }
+}
+
+/// Returns the tested file with a finding's fix, if it has one.
+fn fixed_file(finding: &Finding) -> Option<&Source> {
+    finding.fix.as_ref()?.sources.first()
 }
 
 /// Returns a report as a web page, with what that has of the tested files.

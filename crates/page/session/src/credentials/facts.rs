@@ -59,6 +59,7 @@ impl Facts {
         if !cluster.secret_writes().is_complete() {
             return;
         }
+
         for (_, _, input) in cluster.commands().filter(|(_, at, _)| *at <= cluster.now()) {
             if let Input::Terminal(text) | Input::Input { text, .. } | Input::Feed { text, .. } =
                 input
@@ -123,8 +124,9 @@ impl Facts {
 
     fn add(&mut self, object: Option<String>, value: &str, spellings: Vec<String>) {
         // A manifest indents the lines of a value, so its longest line stands for it.
-        let lines =
-            spellings.iter().filter_map(|it| it.lines().map(str::trim).max_by_key(|it| it.len()));
+        let lines = spellings
+            .iter()
+            .filter_map(|spelling| spelling.lines().map(str::trim).max_by_key(|line| line.len()));
         let spellings: Vec<String> =
             lines.filter(|line| line.len() >= VALUE_BYTES_MIN).map(str::to_owned).collect();
         if !spellings.is_empty() {

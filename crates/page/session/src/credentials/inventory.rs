@@ -162,6 +162,7 @@ impl Inventory {
         for (name, text) in &scenario.files {
             self.add_file(name, text);
         }
+
         let solutions = scenario.steps.iter().flat_map(|step| &step.solution);
         for event in scenario.timeline.iter().map(|event| &event.what).chain(solutions) {
             match event {
@@ -176,7 +177,9 @@ impl Inventory {
     fn add_scenario_field(&mut self, field: &str, value: &Json) {
         match (field, value) {
             (_, Json::Array(items)) => {
-                items.iter().for_each(|item| self.add_scenario_field(field, item))
+                for item in items {
+                    self.add_scenario_field(field, item);
+                }
             }
             ("manifests" | "apply", Json::Str(text)) => self.add_manifests(text),
             ("solution" | "run" | "script" | "output", Json::Str(line)) => self.add_command(line),
@@ -301,10 +304,11 @@ impl Inventory {
             } else {
                 Vec::new()
             };
-            let object = documents.iter().map(|document| &document.value).find(|it| is_object(it));
+            let object =
+                documents.iter().map(|document| &document.value).find(|value| is_object(value));
 
             let is_template = object.is_none() || text.contains('$') || text.contains("{{");
-            if !is_prose && (is_template && has_secret_kind(text) || has_secret_command(text)) {
+            if !is_prose && ((is_template && has_secret_kind(text)) || has_secret_command(text)) {
                 self.has_secret_template = true;
             }
             if file.is_none() {
@@ -324,7 +328,10 @@ impl Inventory {
 
     fn add_object(&mut self, object: &Json, file: Option<&str>) {
         if let Some(items) = object.get("items") {
-            return items.items().iter().for_each(|item| self.add_object(item, file));
+            for item in items.items() {
+                self.add_object(item, file);
+            }
+            return;
         }
 
         if text_at(object, &["kind"]) == "Secret" {
@@ -361,7 +368,9 @@ impl Inventory {
         }
 
         // Unlike the other commands that only show something, these can render a Secret.
-        let may_write = |it: &Invocation| !it.is_read_only() || is_among(&it.verb, "template diff");
+        let may_write = |invocation: &Invocation| {
+            !invocation.is_read_only() || is_among(&invocation.verb, "template diff")
+        };
         if typed.has_unknown_values || typed.invocations.iter().any(may_write) {
             self.writers.push(Writer {
                 line: command.to_owned(),
@@ -460,10 +469,12 @@ fn is_certificate(text: &str) -> bool {
 
 /// Returns whether a text is a built-in lesson, which a run file has in full.
 fn is_built_in(text: &str) -> bool {
-    let built_in = Scenario::parse(text).ok().and_then(|lesson| catalog::text(&lesson.name));
+    let Ok(lesson) = Scenario::parse(text) else { return false };
+
+    // The first line of a student's copy selects its variant.
     let variant = text.strip_prefix("variant: ").and_then(|rest| rest.split_once('\n'));
-    built_in
-        .is_some_and(|built_in| built_in.trim() == variant.map_or(text, |(_, rest)| rest).trim())
+    let text = variant.map_or(text, |(_, rest)| rest);
+    catalog::text(&lesson.name).is_some_and(|built_in| built_in.trim() == text.trim())
 }
 
 fn name_of(object: &Json) -> String {

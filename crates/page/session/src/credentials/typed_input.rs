@@ -51,9 +51,11 @@ impl TypedLine {
         for pipeline in pairs.chunk_by(|_, (next, _)| next.reads_pipe) {
             self.add_pipeline(pipeline);
         }
-        for pair in pairs.windows(2).filter(|pair| reads_password(pair[1].1)) {
+        for (previous, next) in pairs.iter().zip(invocations.iter().skip(1)) {
             // The previous command may also pass the password in a file or a variable.
-            self.passwords.extend(spelled_out(&pair[0]));
+            if reads_password(next) {
+                self.passwords.extend(spelled_out(previous));
+            }
         }
 
         for (command, invocation) in pairs {
@@ -78,11 +80,11 @@ impl TypedLine {
         let texts: Vec<String> = pipeline.iter().flat_map(spelled_out).collect();
         let paths: Vec<String> = pipeline.iter().flat_map(output_files).collect();
 
-        for (command, invocation) in pipeline {
-            // What another program makes of its input isn't that file.
-            let is_copied = is_among(&invocation.program, "cat tee")
-                && pipeline.iter().all(|(_, it)| is_among(&it.program, "cat tee"));
-            let path = paths.first().filter(|_| is_copied);
+        // What another program makes of its input isn't that file.
+        let is_copied =
+            pipeline.iter().all(|(_, invocation)| is_among(&invocation.program, "cat tee"));
+        let path = if is_copied { paths.first() } else { None };
+        for (command, _) in pipeline {
             for document in &command.here_documents {
                 self.documents.push((path.cloned(), document.clone()));
             }
@@ -141,10 +143,13 @@ impl TypedLine {
         }
 
         // A literal whose flag is missing or misspelled is rejected, but stays in the log.
-        let misspelled = invocation.words.iter().filter(|_| invocation.has_unknown_flag);
-        let misspelled =
-            misspelled.filter_map(|word| Some(word.strip_prefix("--")?.split_once('=')?.1));
-        for literal in invocation.operands.iter().map(String::as_str).chain(misspelled) {
+        let mut literals: Vec<&str> = invocation.operands.iter().map(String::as_str).collect();
+        if invocation.has_unknown_flag {
+            let flags =
+                invocation.words.iter().filter_map(|word| word.strip_prefix("--")?.split_once('='));
+            literals.extend(flags.map(|(_, value)| value));
+        }
+        for literal in literals {
             if let Some((key, value)) = literal.split_once('=') {
                 self.entries.push(SecretEntry::new(name, key, value));
             }
@@ -208,14 +213,16 @@ pub(super) fn parsed_words(invocation: &Invocation) -> Vec<String> {
 
 /// Returns whether a command reads a password from its standard input.
 pub(super) fn reads_password(invocation: &Invocation) -> bool {
-    invocation.has("password-stdin") || is_openssl_passwd(invocation) && invocation.has("stdin")
+    invocation.has("password-stdin") || (is_openssl_passwd(invocation) && invocation.has("stdin"))
 }
 
 /// Returns the password that a command hashes. A Secret gets only the hash.
 pub(super) fn password_operand(invocation: &Invocation) -> Option<String> {
-    let is_batch = || invocation.flags.iter().any(|(flags, _)| flags.contains('b'));
-    let has_password = invocation.program == "htpasswd" && is_batch()
-        || is_openssl_passwd(invocation) && !invocation.has("stdin");
+    let has_password = if invocation.program == "htpasswd" {
+        invocation.flags.iter().any(|(flags, _)| flags.contains('b'))
+    } else {
+        is_openssl_passwd(invocation) && !invocation.has("stdin")
+    };
     match &invocation.operands[..] {
         [_, .., last] if has_password && !last.starts_with('$') => Some(last.clone()),
         _ => None,

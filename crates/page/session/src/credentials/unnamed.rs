@@ -68,6 +68,8 @@ impl Unnamed {
         let mut found = BTreeMap::new();
         let mut other_objects = BTreeSet::new();
         let mut has_untraced_text = false;
+
+        // Trace each applied text to its files. Where that fails, only its objects can give them away.
         for applied in &self.applied {
             let sources: BTreeSet<&str> =
                 applied.lines().filter_map(|line| line.strip_prefix(SOURCE)).collect();
@@ -87,6 +89,7 @@ impl Unnamed {
         }
 
         for (path, text) in files {
+            // Searching for the names first saves parsing most files.
             let has_other_object =
                 other_objects.iter().any(|(_, name)| text.contains(name.as_str()))
                     && objects(text).any(|object| other_objects.contains(&object));

@@ -10,6 +10,7 @@ use scenario::credentials::refers_to_secret;
 use viewmodel::{abbreviate, reference};
 
 use crate::observe::faults;
+use crate::observe::feed::micros;
 use crate::observe::source::LOOK_BACK;
 
 /// Maximum characters in a timeline label.
@@ -46,7 +47,7 @@ impl UserAction {
     pub fn milestone(&self) -> Milestone {
         let is_fault = matches!(self.command, Command::Fault(_));
         let sort = if is_fault { Sort::Fault } else { Sort::UserAction };
-        Milestone { at: crate::observe::feed::micros(self.at), text: self.text(), sort }
+        Milestone { at: micros(self.at), text: self.text(), sort }
     }
 }
 
@@ -94,7 +95,7 @@ pub fn quote(cluster: &Cluster, number: u32, wrote_secret: bool) -> Option<Strin
     };
     // Any argument of another program can be a value that is piped to kubectl.
     let is_api_client = text.starts_with("kubectl ") || text.starts_with("helm ");
-    let precedes_value = |it: char| "='\"{;|&<(`\n".contains(it) || (it == ' ' && !is_api_client);
+    let precedes_value = |c: char| "='\"{;|&<(`\n".contains(c) || (c == ' ' && !is_api_client);
     if let Some(start) = text.find(precedes_value)
         && (wrote_secret || cluster.server().writes().take(LOOK_BACK).any(is_secret_write))
     {
@@ -111,15 +112,13 @@ pub fn quote(cluster: &Cluster, number: u32, wrote_secret: bool) -> Option<Strin
 /// after any shell syntax.
 #[cold]
 fn mask_helm_values(line: &str) -> String {
-    let syntax = line.find(|it: char| "'\"\\${;|&<(`#\n".contains(it));
+    let syntax = line.find(|c: char| "'\"\\${;|&<(`#\n".contains(c));
     let mut words: Vec<String> = Vec::new();
     let mut has_values = false;
     for word in line[..syntax.unwrap_or(line.len())].split_whitespace() {
-        let is_name = words.last().is_some_and(|flag| {
-            matches!(flag.as_str(), "-f" | "-n" | "--namespace" | "--values" | "--version")
-        });
-        let follows_secret_flag =
-            words.last().is_some_and(|flag| matches!(flag.as_str(), "--password" | "--kube-token"));
+        let previous = words.last().map_or("", String::as_str);
+        let is_name = matches!(previous, "-f" | "-n" | "--namespace" | "--values" | "--version");
+        let follows_secret_flag = matches!(previous, "--password" | "--kube-token");
         words.push(match word.split_once('=') {
             _ if follows_secret_flag => editor::MASK.into(),
             Some((_, "true" | "false")) => word.into(),
@@ -163,6 +162,7 @@ pub fn cause_of(cluster: &Cluster, key: &str) -> Option<u32> {
     if cluster.log().is_empty() {
         return None;
     }
+
     let (kind, key) = reference(key)?;
     let records = cluster.server().writes().take(LOOK_BACK);
     let writes = records.filter(|record| record.kind == kind && record.key == key);
@@ -187,7 +187,9 @@ pub fn short(text: &str) -> String {
 /// Drops a namespace flag from the start of kubectl's arguments, so that the verb comes first.
 fn without_leading_namespace(arguments: &str) -> &str {
     match arguments.split_once(' ') {
-        Some(("-n" | "--namespace", rest)) => rest.split_once(' ').map_or(arguments, |it| it.1),
+        Some(("-n" | "--namespace", rest)) => {
+            rest.split_once(' ').map_or(arguments, |(_, rest)| rest)
+        }
         Some((flag, rest)) if flag.starts_with("-n") || flag.starts_with("--namespace=") => rest,
         _ => arguments,
     }

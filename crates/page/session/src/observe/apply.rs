@@ -83,7 +83,7 @@ fn explain(text: &str, errors: &[ErrorReport], cluster: &Cluster) -> Vec<Problem
         let matching = findings
             .iter()
             .position(|finding| {
-                finding.is_same_error(error) || finding.is_wrong_type() && is_type_error(&line)
+                finding.is_same_error(error) || (finding.is_wrong_type() && is_type_error(&line))
             })
             .or_else(|| findings.iter().position(|finding| finding.explains(error)));
         problems.push(match matching {
@@ -92,6 +92,7 @@ fn explain(text: &str, errors: &[ErrorReport], cluster: &Cluster) -> Vec<Problem
         });
     }
 
+    // Problems without a line come last.
     base::sort::by_key(&mut problems, |problem| (problem.line == 0, problem.line));
     problems
 }
@@ -115,7 +116,8 @@ fn forbidden_update_problem(
     cluster: &Cluster,
 ) -> Option<Problem> {
     let ErrorKind::Rejected(rejection) = &error.kind else { return None };
-    let (kind, name) = (rejection.kind.as_str(), rejection.name.as_str());
+    let kind = rejection.kind.as_str();
+    let name = rejection.name.as_str();
     if !matches!(kind, "Pod" | "StatefulSet") || !rejection.causes.iter().any(forbids_update) {
         return None;
     }

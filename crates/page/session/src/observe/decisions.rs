@@ -92,8 +92,12 @@ impl DecisionSource for Source<'_> {
     }
 
     fn pinned(&self, view: View) -> Option<Arc<Decision>> {
+        if self.decisions.preview.is_some() {
+            return None;
+        }
+
         let now = self.displayed.cluster.now();
-        let pinned = self.decisions.pinned.as_ref().filter(|_| self.decisions.preview.is_none())?;
+        let pinned = self.decisions.pinned.as_ref()?;
         let holds = pinned.view == view && pinned.at.is_none_or(|at| at == now);
         holds.then(|| pinned.decision.clone())
     }
@@ -111,16 +115,19 @@ impl Decisions {
         views: &mut Views,
         displayed: DisplayedBranch<'_>,
     ) -> (Vec<ViewFrame>, Vec<LogLine>) {
-        if self.drawn != matches(views, displayed.cluster) {
+        if self.drawn != latest_matches(views, displayed.cluster) {
             views.refresh_components();
         }
 
         let source =
             Source { displayed: &displayed, decisions: self, searched: RefCell::default() };
-        let frame =
-            views.frame_with(&ClusterFacts(displayed.feed, displayed.cluster), Some(&source));
+        let frame = views.frame_with(
+            &ClusterFacts { feed: displayed.feed, cluster: displayed.cluster },
+            Some(&source),
+        );
         let searched = source.searched.into_inner();
 
+        // From now on, the cluster answers those queries itself.
         let asked = views.cursors().flat_map(|cursor| &cursor.queries).cloned();
         let asked: Vec<Query> = asked.chain([user_requests()]).collect();
         displayed.cluster.track_only(&asked);
@@ -130,7 +137,7 @@ impl Decisions {
         if !displayed.cluster.is_tracking(&user_requests()) {
             displayed.cluster.track(user_requests(), None);
         }
-        self.drawn = matches(views, displayed.cluster);
+        self.drawn = latest_matches(views, displayed.cluster);
         frame
     }
 
@@ -155,15 +162,16 @@ impl Decisions {
     /// Runs a command on a fork, until the open diagram has a new decision.
     pub fn preview(&mut self, views: &mut Views, cluster: &Cluster, command: String) {
         let mut fork = cluster.clone();
-        let before = matches(views, &fork);
+        let before = latest_matches(views, &fork);
         fork.command(cluster::Command::Terminal(command.as_str().into()));
 
-        let (until, events_end) =
-            (fork.now() + PREVIEW_MAX, fork.events_done() + PREVIEW_EVENTS_MAX);
-        while matches(views, &fork) == before
+        let until = fork.now() + PREVIEW_MAX;
+        let events_end = fork.events_done() + PREVIEW_EVENTS_MAX;
+        while latest_matches(views, &fork) == before
             && fork.events_done() < events_end
             && fork.step_before(until)
         {}
+
         let until = fork.now() + PREVIEW_SETTLES;
         while fork.events_done() < events_end && fork.step_before(until) {}
 
@@ -205,9 +213,11 @@ impl Decisions {
         let Some(view) = self.pinned.as_ref().map(|pinned| pinned.view) else {
             return self.release(views);
         };
-        let find =
-            |all: &[Subscription]| all.iter().find(|it| it.view == view).map(|it| it.focus.clone());
-        if find(old).is_some_and(|old| Some(old) != find(new)) {
+
+        let is_pinned = |diagram: &&Subscription| diagram.view == view;
+        if let Some(before) = old.iter().find(is_pinned)
+            && new.iter().find(is_pinned).is_none_or(|after| after.focus != before.focus)
+        {
             self.release(views);
         }
     }
@@ -215,13 +225,14 @@ impl Decisions {
 
 /// Returns the query for the user's network requests, which the displayed cluster always tracks.
 ///
-/// It has no match from before that began. Its bound keeps it apart from a diagram's query, which must.
+/// It lacks the requests from before the tracking began. A diagram's query needs those, so the bound
+/// keeps the two from being equal.
 pub fn user_requests() -> Query {
     Query::all(Topic::Network).by_user().after(Position::start_of(Instant::START))
 }
 
 /// Returns the position of the latest match of each of the open diagram's queries.
-fn matches(views: &Views, cluster: &Cluster) -> Vec<Option<Position>> {
+fn latest_matches(views: &Views, cluster: &Cluster) -> Vec<Option<Position>> {
     let queries = views.cursors().flat_map(|cursor| &cursor.queries);
     queries.map(|query| cluster.latest_decision(query).map(|found| found.position)).collect()
 }

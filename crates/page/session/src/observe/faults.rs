@@ -18,8 +18,8 @@ pub fn of_page(fault: &protocol::Fault) -> Option<Fault> {
         Page::HealLink(a, b) => Fault::MendLink(partition_target(a, b)?),
         Page::Unplug(key) if is_provider(key) => Fault::CutCloud,
         Page::Plug(key) if is_provider(key) => Fault::MendCloud,
-        Page::Unplug(key) => component(key).map(|(c, n)| Fault::Unplug(c, n))?,
-        Page::Plug(key) => component(key).map(|(c, n)| Fault::Plug(c, n))?,
+        Page::Unplug(key) => component(key).map(|(kind, node)| Fault::Unplug(kind, node))?,
+        Page::Plug(key) => component(key).map(|(kind, node)| Fault::Plug(kind, node))?,
         Page::KillPod(pod) => crash(pod, "", KILLED)?,
         Page::EndProcess { pod, container, exit_code } => crash(pod, container, *exit_code)?,
     })

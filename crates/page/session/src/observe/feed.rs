@@ -1,27 +1,22 @@
 //! Feeds the view model from a cluster: object changes, writes, requests and component status.
 
-use std::ops::Range;
+mod facts;
 
-use api::coordination::v1::Lease;
-use api::core::v1::{Event, PersistentVolume, PersistentVolumeClaim, Pod, ServiceAccount};
-use api::evidence::Topic;
+use api::core::v1::{Event, ServiceAccount};
 use api::object::Key;
 use api::wire::{Change as WatchChange, Trigger, WatchEvent, WatchSpec};
 use api::{Kind as _, KindInfo};
 use apiserver::WatchId;
 use apiserver::ledger::WriteRecord;
-use base::{BTreeMap, Instant};
+use base::{BTreeMap, Instant, Str};
 use cluster::{Body, Cluster, ComponentKind, MemberState, Process};
-use diagnosis::verdict::Connectivity;
-use diagnosis::{inside, problems};
 use kubelet::LifecycleEvent;
 use network::Family;
-use protocol::{Answer, Kind, View};
-use viewmodel::{Component, Facts, HistorySnapshot, Infra, Machine, Source, Usage, Views, Write};
-
+use protocol::{Kind, View};
 use scenario::History;
+use viewmodel::{Component, HistorySnapshot, Infra, Machine, Views, Write};
 
-use crate::observe::source::{ClusterSource, LOOK_BACK};
+pub use facts::ClusterFacts;
 
 /// Maximum number of writes animated per update.
 const WRITES_MAX: usize = 64;
@@ -40,14 +35,15 @@ pub struct Feed {
     /// Each watched kind and its watch.
     watches: Vec<(&'static KindInfo, WatchId)>,
     /// The number of watches on built-in kinds, which come first.
-    built_in: usize,
+    built_in_count: usize,
     /// The watch on Events.
     events: Option<WatchId>,
     /// The API server's CRD change counter at the last discovery.
     definitions: u64,
     revision: i64,
     /// The cache key of `rules`: the Service and kube-proxy's sync count.
-    printed: Option<(Key, u64)>,
+    rules_key: Option<(Key, u64)>,
+    /// The iptables rules of the Service that a diagram shows.
     rules: Vec<String>,
     /// The fixes that were tried on forks.
     trials: std::cell::RefCell<diagnosis::fixes::Trials>,
@@ -63,9 +59,9 @@ impl Feed {
         // Lessons also check ServiceAccounts. Objects are shared with the API server, so watching one
         // costs only a pointer.
         for kind in viewmodel::drawn_kinds().into_iter().chain([ServiceAccount::INFO]) {
-            feed.follow(cluster, kind);
+            feed.watch(cluster, kind);
         }
-        feed.built_in = feed.watches.len();
+        feed.built_in_count = feed.watches.len();
 
         feed.events = cluster.watch(WatchSpec::all(Event::INFO));
         feed.discover(cluster);
@@ -77,7 +73,7 @@ impl Feed {
         self.trials.get_mut().set_proof(proof);
     }
 
-    fn follow(&mut self, cluster: &mut Cluster, kind: &'static KindInfo) {
+    fn watch(&mut self, cluster: &mut Cluster, kind: &'static KindInfo) {
         if self.watches.iter().all(|(followed, _)| followed.kind != kind.kind) {
             self.watches.extend(cluster.watch(WatchSpec::all(kind)).map(|watch| (kind, watch)));
         }
@@ -92,7 +88,7 @@ impl Feed {
         for kind in cluster.server().custom_kinds() {
             let wanted = viewmodel::DEFINED.iter().any(|(name, _)| *name == kind.kind);
             if kind.group == GATEWAYS && wanted {
-                self.follow(cluster, kind);
+                self.watch(cluster, kind);
             }
         }
     }
@@ -100,21 +96,22 @@ impl Feed {
     /// Returns a feed for a copy of the cluster at an earlier time, when custom kinds may not have
     /// been watched yet.
     pub fn of_copy(&self) -> Feed {
-        let watches = self.watches.iter().take(self.built_in).copied().collect();
+        let watches = self.watches.iter().take(self.built_in_count).copied().collect();
         Feed { watches, definitions: 0, ..self.clone() }
     }
 
     /// Returns the watches that every checkpoint has.
     pub fn initial_watches(&self) -> impl Iterator<Item = WatchId> {
-        self.watches.iter().take(self.built_in).map(|(_, watch)| *watch).chain(self.events)
+        self.watches.iter().take(self.built_in_count).map(|(_, watch)| *watch).chain(self.events)
     }
 
     /// Resets the views to `cluster`'s current state, discarding pending watch events.
-    pub fn turn(&mut self, cluster: &mut Cluster, views: &mut Views, memory: HistorySnapshot) {
+    pub fn reset(&mut self, cluster: &mut Cluster, views: &mut Views, memory: HistorySnapshot) {
         self.discover(cluster);
         for watch in self.watches.iter().map(|(_, watch)| *watch).chain(self.events) {
             cluster.take_watched(watch);
         }
+
         let kinds = self.watches.iter().map(|(kind, _)| *kind);
         let list = |kind| {
             let list = cluster.server().list(&WatchSpec::all(kind));
@@ -136,7 +133,7 @@ impl Feed {
 
         views.pass(cluster.now());
         views.set_infra(infra(cluster));
-        self.rules(cluster, views);
+        self.update_rules(cluster, views);
     }
 
     /// Forwards the changes of objects in the order of their revisions, and then the new Events.
@@ -158,10 +155,10 @@ impl Feed {
 
         for event in self.events.map(|watch| cluster.take_watched(watch)).unwrap_or_default() {
             if event.change == WatchChange::Added
-                && let Some(item) = event.object.get()
+                && let Some(event_object) = event.object.get()
             {
                 let record = cluster.server().cause_of(event.revision);
-                views.event(record.map_or(now, |record| record.time), item);
+                views.event(record.map_or(now, |record| record.time), event_object);
             }
         }
     }
@@ -179,6 +176,32 @@ impl Feed {
             views.write(write);
         }
         self.revision = cluster.server().revision();
+    }
+
+    /// Renders the displayed Service's iptables rules again if kube-proxy has synced since the last
+    /// call.
+    fn update_rules(&mut self, cluster: &Cluster, views: &mut Views) {
+        let Some(service) = views.service_shown() else { return };
+        let proxy = cluster.process(ComponentKind::KubeProxy, "").map(|process| &process.body);
+        let Some(Body::Proxy(proxy)) = proxy else { return };
+        let state = (service.clone(), proxy.publications());
+        if self.rules_key.as_ref() == Some(&state) {
+            return;
+        }
+
+        // The diagram shows the rules of the first node.
+        let kubelet =
+            cluster.processes().iter().find(|process| matches!(process.body, Body::Kubelet(_)));
+        let node = kubelet.map(|process| process.node.clone()).unwrap_or_default();
+        self.rules.clear();
+        if proxy.rules(&node).services() <= SERVICES_MAX
+            && let Some(tables) = proxy.view(&node)
+        {
+            self.rules = rules_about(service, &tables.save(Family::V4));
+        }
+
+        self.rules_key = Some(state);
+        views.refresh(View::Service);
     }
 }
 
@@ -204,208 +227,20 @@ fn drain_pod_events(cluster: &mut Cluster, views: &mut Views) {
                 views.passes(event.at, &pod, viewmodel::LifecycleEvent::Closed)
             }
             LifecycleEvent::Gone => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Gone),
-            LifecycleEvent::Probed(item) => views.probed(event.at, &pod, &probed(item)),
+            LifecycleEvent::Probed(result) => views.probed(event.at, &pod, &probed(result)),
         }
     }
 }
 
 /// Converts the kubelet's probe result to the view model's type.
-fn probed(item: kubelet::Probed) -> viewmodel::Probed {
-    let kubelet::Probed { container, probe, good, fatal, every } = item;
+fn probed(result: kubelet::Probed) -> viewmodel::Probed {
+    let kubelet::Probed { container, probe, good, fatal, every } = result;
     let probe = match probe {
         kubelet::Probe::Startup => viewmodel::Probe::Started,
         kubelet::Probe::Liveness => viewmodel::Probe::Alive,
         kubelet::Probe::Readiness => viewmodel::Probe::Ready,
     };
     viewmodel::Probed { container, probe, good, fatal, every }
-}
-
-/// Gives the view model access to component state that isn't stored in API objects.
-pub struct ClusterFacts<'a>(pub &'a Feed, pub &'a Cluster);
-
-impl Facts for ClusterFacts<'_> {
-    fn why(&self, kind: &'static KindInfo, key: &Key) -> Option<Answer> {
-        let source = ClusterSource(self.1);
-        let object = source.object(kind, key)?;
-        Some(viewmodel::explain(&source, &object))
-    }
-
-    fn unbound_reason(&self, claim: &Key) -> Option<String> {
-        let claim = ClusterSource(self.1).object(PersistentVolumeClaim::INFO, claim)?;
-        let record = diagnosis::lookup::latest(self.1, &claim, Topic::Status, "")?;
-        Some(record.evidence.message.to_string())
-    }
-
-    fn fixes(&self, kind: &'static KindInfo, key: &Key) -> Vec<protocol::Help> {
-        let ClusterFacts(feed, cluster) = self;
-        #[cfg(test)]
-        if feed.skips_trials {
-            return Vec::new();
-        }
-        let object = cluster.server().get(kind, &key.namespace, &key.name);
-        object.map(|object| feed.trials.borrow_mut().fixes(cluster, &object)).unwrap_or_default()
-    }
-
-    fn try_repair(&self, repair: diagnosis::fixes::Repair) -> Option<String> {
-        let ClusterFacts(feed, cluster) = self;
-        #[cfg(test)]
-        if feed.skips_trials {
-            return None;
-        }
-        feed.trials.borrow_mut().command(cluster, repair)
-    }
-
-    fn problems(&self, watchlist: &problems::Watchlist) -> problems::Report {
-        problems::scan(self.1, watchlist)
-    }
-
-    fn cause_of(&self, problem: &problems::Problem) -> Option<String> {
-        problem.explain(self.1)
-    }
-
-    fn missing_object(&self, problem: &problems::Problem) -> Option<diagnosis::FieldRef> {
-        problem.missing_object(self.1)
-    }
-
-    fn assumptions(&self) -> Vec<viewmodel::Assumption> {
-        let all = self.1.server().assumptions().into_iter().cloned();
-        all.map(|one| viewmodel::Assumption { kind: one.kind, key: one.key, message: one.message })
-            .collect()
-    }
-
-    fn tries(&self, calls: &[network::Call], egress: bool) -> Vec<network::Trace> {
-        self.1.try_requests(calls, egress)
-    }
-
-    fn connectivity(&self, service: &api::core::v1::Service, clients: &[Key]) -> Connectivity {
-        Connectivity::of(self.1, service, clients)
-    }
-
-    fn is_allowed(
-        &self,
-        subject: &api::rbac::v1::Subject,
-        request: api::authorization::v1::ResourceAttributes,
-    ) -> Option<bool> {
-        diagnosis::is_allowed(self.1, subject, request)
-    }
-
-    fn endpoint_removed_at(
-        &self,
-        node: &str,
-        to: network::SocketAddr,
-        pod: network::IpAddr,
-    ) -> Option<Instant> {
-        match &self.1.process(ComponentKind::KubeProxy, "")?.body {
-            Body::Proxy(proxy) => proxy.endpoint_removed_at(node, to, pod),
-            _ => None,
-        }
-    }
-
-    fn write(&self, revision: i64) -> Option<Write> {
-        self.1.server().cause_of(revision).map(write)
-    }
-
-    fn writes(&self, within: &Range<Instant>, most: usize) -> Vec<Write> {
-        let records = self.1.server().writes().take(LOOK_BACK);
-        let item = records.take_while(|record| record.time >= within.start).filter(|record| {
-            record.time < within.end && !matches!(record.kind.kind, "Event" | "Lease")
-        });
-        item.take(most).map(write).collect()
-    }
-
-    fn objects_of(&self, kind: &str) -> Vec<api::Object> {
-        let Some(kind) = kind_named(kind) else { return Vec::new() };
-        ClusterSource(self.1).select(kind, "", &Default::default())
-    }
-
-    fn custom_objects(&self) -> Vec<api::Object> {
-        let (kinds, source) = (self.1.server().custom_kinds(), ClusterSource(self.1));
-        kinds.into_iter().flat_map(|kind| source.select(kind, "", &Default::default())).collect()
-    }
-
-    fn certificate(&self, secret: &Key) -> Option<network::Certificate> {
-        self.1.certificate_in(secret)
-    }
-
-    fn rules(&self, service: &Key) -> &[String] {
-        let Feed { printed, rules, .. } = self.0;
-        let same = printed.as_ref().is_some_and(|(printed, _)| printed == service);
-        if same { rules } else { &[] }
-    }
-
-    fn stored(&self, volume: &str) -> Option<u64> {
-        self.1.stored_on(volume)
-    }
-
-    fn container(&self, pod: &Pod, name: &str) -> Option<inside::RunningContainer<'_>> {
-        inside::RunningContainer::find(self.1, pod, name)
-    }
-
-    fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {
-        inside::files_on(self.1, volume, node)
-    }
-
-    fn files_left_behind(&self, volume: &PersistentVolume) -> Option<inside::LeftBehind> {
-        inside::files_left_behind(self.1, volume)
-    }
-
-    fn lease_renewed(&self, node: &str) -> Option<Instant> {
-        let lease = self.1.server().get(Lease::INFO, "kube-node-lease", node)?;
-        Some(lease.get::<Lease>()?.spec.renew_time?.instant())
-    }
-
-    fn written_by_user(&self, object: &api::Object) -> Option<Instant> {
-        let key = Key::of(object.meta());
-        let write = crate::observe::actions::writes(self.1)
-            .find(|write| write.kind == object.info() && write.key == key);
-        write.map(|write| write.time)
-    }
-
-    fn last_action(&self) -> Option<Instant> {
-        let number = self.1.effects().keys().next_back()?;
-        Some(self.1.log().get(*number as usize - 1)?.at)
-    }
-
-    fn is_closed(&self, pod: &Pod, port: u16) -> bool {
-        diagnosis::lookup::is_closed(self.1, pod, port)
-    }
-
-    fn usage(&self, node: &str) -> BTreeMap<Key, Usage> {
-        let ClusterFacts(_, cluster) = self;
-        let mut pods: BTreeMap<Key, Usage> = BTreeMap::new();
-        let process =
-            cluster.process(ComponentKind::Kubelet, node).filter(|_| cluster.has_power(node));
-        if let Some(Body::Kubelet(kubelet)) = process.map(|process| &process.body) {
-            for one in kubelet.stats(cluster.now()) {
-                let pod = pods.entry(Key::new(one.namespace, one.pod)).or_default();
-                pod.cpu += one.rate.max(0) as u64;
-                pod.memory += one.memory.max(0) as u64;
-            }
-        }
-        pods
-    }
-}
-
-impl Feed {
-    /// Renders the displayed Service's iptables rules again if kube-proxy has synced since the last
-    /// call.
-    fn rules(&mut self, cluster: &Cluster, views: &mut Views) {
-        let Some(service) = views.service_shown() else { return };
-        let proxy = cluster.process(ComponentKind::KubeProxy, "").map(|process| &process.body);
-        let Some(Body::Proxy(proxy)) = proxy else { return };
-        let state = (service.clone(), proxy.publications());
-        if self.printed.as_ref() == Some(&state) {
-            return;
-        }
-        let node = cluster.processes().iter().find(|p| matches!(p.body, Body::Kubelet(_)));
-        let node = node.map(|process| process.node.clone()).unwrap_or_default();
-        let few = proxy.rules(&node).services() <= SERVICES_MAX;
-        let tables = proxy.view(&node).filter(|_| few);
-        let rules = tables.map(|tables| rules_about(service, &tables.save(Family::V4)));
-        self.rules = rules.unwrap_or_default();
-        self.printed = Some(state);
-        views.refresh(View::Service);
-    }
 }
 
 /// Returns a Service's rules from `iptables-save` output, without their comments.
@@ -445,9 +280,14 @@ pub fn infra(cluster: &Cluster) -> Infra {
     let others =
         cluster.processes().iter().filter(|process| !matches!(process.body, Body::Kubelet(_)));
     let others: Vec<&Process> = others.collect();
-    let replicas = |component| others.iter().filter(move |process| process.component == component);
-    let runs = |component| replicas(component).map(|process| process.running).reduce(|a, b| a || b);
 
+    let proxy =
+        others.iter().copied().find(|process| process.component == ComponentKind::KubeProxy);
+    Infra { parts: control_plane(cluster, &others), machines: impaired_machines(cluster, proxy) }
+}
+
+/// Returns the state of the control plane's components and of the cloud provider.
+fn control_plane(cluster: &Cluster, processes: &[&Process]) -> Vec<Component> {
     let is_server_running = cluster.api_server_state().is_listening();
     let mut parts = vec![status_of(Kind::ApiServer, "kube-apiserver", is_server_running)];
     let members = cluster.etcd_members();
@@ -456,21 +296,32 @@ pub fn infra(cluster: &Cluster) -> Infra {
     } else {
         parts.extend(members.iter().map(member))
     }
+
     for (component, kind) in [
         (ComponentKind::ControllerManager, Kind::ControllerManager),
         (ComponentKind::Scheduler, Kind::Scheduler),
         (ComponentKind::CloudControllerManager, Kind::CloudControllerManager),
     ] {
-        parts.extend(runs(component).map(|running| status_of(kind, component.as_str(), running)));
+        let replicas = processes.iter().filter(|process| process.component == component);
+        if let Some(is_running) = replicas.map(|process| process.running).reduce(|a, b| a || b) {
+            parts.push(status_of(kind, component.as_str(), is_running));
+        }
     }
-    let provider = cluster.cloud().map(|cloud| (cloud.provider().name(), cloud.is_reachable()));
-    parts.extend(provider.map(|(name, answers)| status_of(Kind::Provider, name, answers)));
 
-    let proxies = replicas(ComponentKind::KubeProxy).next();
-    let is_stopped = |node: &str| match proxies.map(|process| &process.body) {
+    if let Some(cloud) = cluster.cloud() {
+        parts.push(status_of(Kind::Provider, cloud.provider().name(), cloud.is_reachable()));
+    }
+    parts
+}
+
+/// Returns the nodes that are off or partitioned, or lack a running component. `proxy` is the
+/// process that simulates kube-proxy on all nodes.
+fn impaired_machines(cluster: &Cluster, proxy: Option<&Process>) -> BTreeMap<Str, Machine> {
+    let is_stopped = |node: &str| match proxy.map(|process| &process.body) {
         Some(Body::Proxy(proxy)) => proxy.is_stopped(node),
         _ => false,
     };
+
     let mut machines = BTreeMap::new();
     for process in cluster.processes() {
         // A kubelet without a node name belongs to a terminated VM.
@@ -481,13 +332,13 @@ pub fn infra(cluster: &Cluster) -> Infra {
             powered: cluster.has_power(&process.node),
             joined: !process.link.is_partitioned(),
             kubelet: process.running,
-            kube_proxy: proxies.map(|proxy| proxy.running && !is_stopped(&process.node)),
+            kube_proxy: proxy.map(|proxy| proxy.running && !is_stopped(&process.node)),
         };
         if machine != Machine::default() {
             machines.insert(process.node.clone(), machine);
         }
     }
-    Infra { parts, machines }
+    machines
 }
 
 fn status_of(kind: Kind, name: &str, running: bool) -> Component {

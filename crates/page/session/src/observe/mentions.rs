@@ -16,7 +16,7 @@ const WORDS_MAX: usize = 4_000;
 const STYLED_BYTES_MAX: usize = 64 << 10;
 
 /// The kinds to try for a name without a kind, in order.
-const TRIED: &str = "pod node deployment service statefulset daemonset replicaset job cronjob ingress configmap secret \
+const COMMON_KINDS: &str = "pod node deployment service statefulset daemonset replicaset job cronjob ingress configmap secret \
     persistentvolumeclaim persistentvolume namespace serviceaccount";
 
 fn kind_of(word: &str) -> Option<&'static KindInfo> {
@@ -30,6 +30,7 @@ pub(crate) fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
         return plain_mentions(cluster, text);
     }
 
+    // Search the text without its escape sequences, and then map the offsets back.
     let mut plain = String::new();
     let mut offsets = Vec::new();
     for (at, character) in chars_outside_sequences(text) {
@@ -49,8 +50,10 @@ pub(crate) fn mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
 }
 
 fn plain_mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
-    let current_namespace = cluster.terminal_context().1;
-    let common_kinds: Vec<&KindInfo> = TRIED.split_whitespace().filter_map(kind_of).collect();
+    let (_, current_namespace) = cluster.terminal_context();
+    let common_kinds: Vec<&KindInfo> =
+        COMMON_KINDS.split_whitespace().filter_map(kind_of).collect();
+
     let mut mentions = Vec::new();
     let mut table = Table::default();
     let mut words_left = WORDS_MAX;
@@ -76,13 +79,14 @@ fn plain_mentions(cluster: &Cluster, text: &str) -> Vec<Mention> {
                 None => table.find(cluster, &common_kinds, namespace, word),
             };
             if let Some(key) = key {
-                let (start, end) = ((start + at) as u32, (start + at + word.len()) as u32);
+                let start = (start + at) as u32;
+                let end = start + word.len() as u32;
                 mentions.push(Mention { start, end, key, field: String::new() });
             }
         }
 
         if words_left > 0 {
-            cells(line, start, &table.columns, &mut mentions);
+            add_cells(line, start, &table.columns, &mut mentions);
         }
     }
     mentions
@@ -146,22 +150,27 @@ fn columns_of(head: &str) -> Vec<(usize, &str)> {
 }
 
 /// Adds a link for each cell of a row whose field is known. The NAME column identifies the object.
-fn cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec<Mention>) {
-    let Some((named, _)) = columns.iter().find(|(_, name)| *name == "NAME") else { return };
+fn add_cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut Vec<Mention>) {
+    let Some((name_column, _)) = columns.iter().find(|(_, name)| *name == "NAME") else { return };
     if !is_row(line, columns) {
         return;
     }
 
-    let first_in_row = mentions.partition_point(|mention| (mention.start as usize) < start + named);
+    let first_in_row =
+        mentions.partition_point(|mention| (mention.start as usize) < start + name_column);
     let Some(key) = mentions.get(first_in_row).map(|mention| mention.key.clone()) else { return };
     let kind = key.split('/').next().unwrap_or_default();
     for (at, (from, name)) in columns.iter().enumerate() {
         let to = columns.get(at + 1).map_or(line.len(), |(next, _)| *next);
         let Some(cell) = line.get(*from..to).map(str::trim_end) else { continue };
-        let Some(field) = values::of_column(kind, name).filter(|_| !cell.is_empty()) else {
+        if cell.is_empty() {
             continue;
-        };
-        let (start, end) = ((start + from) as u32, (start + from + cell.len()) as u32);
+        }
+        let Some(field) = values::of_column(kind, name) else { continue };
+
+        // A cell that has an object's name is a link already.
+        let start = (start + from) as u32;
+        let end = start + cell.len() as u32;
         if mentions[first_in_row..].iter().all(|other| other.end <= start || other.start >= end) {
             mentions.push(Mention { start, end, key: key.clone(), field: field.into() });
         }
@@ -187,10 +196,10 @@ fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
             let end = line[start..].find(|c| !in_name(c)).map_or(line.len(), |at| start + at);
             rest = end;
             // Skip parts of longer words, such as `unning` in `Running`, and numbers.
-            let whole = !line[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_')
+            let is_whole = !line[..start].ends_with(|c: char| c.is_alphanumeric() || c == '_')
                 && !line[end..].starts_with(|c: char| c.is_alphanumeric() || c == '_' || c == ':');
             let word = line[start..end].trim_end_matches(['.', '-']);
-            if whole && word.len() > 1 && word.contains(|c: char| c.is_ascii_lowercase()) {
+            if is_whole && word.len() > 1 && word.contains(|c: char| c.is_ascii_lowercase()) {
                 return Some((start, word));
             }
         }

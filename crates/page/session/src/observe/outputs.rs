@@ -83,13 +83,17 @@ impl Output {
         self.text.extend([printed.job_notice.as_str(), printed.text.as_str()]);
         self.code = printed.done.or(self.code);
 
-        // A cut within a line could separate a credential from the name that reveals it.
         if self.text.len() > COMMAND_BYTES_MAX {
-            let surplus = self.text.len() - COMMAND_BYTES_MAX;
-            let newline = self.text.bytes().skip(surplus).position(|byte| byte == b'\n');
-            let end = newline.map_or(self.text.len(), |at| surplus + at + 1);
+            let end = line_boundary(&self.text, self.text.len() - COMMAND_BYTES_MAX);
             self.dropped_lines += self.text[..end].lines().count();
             self.text.drain(..end);
         }
     }
+}
+
+/// Returns where to cut off at least `surplus` bytes from the start of some output. A cut within a line
+/// could separate a credential from the name that reveals it.
+pub(crate) fn line_boundary(text: &str, surplus: usize) -> usize {
+    let newline = text.bytes().skip(surplus).position(|byte| byte == b'\n');
+    newline.map_or(text.len(), |at| surplus + at + 1)
 }

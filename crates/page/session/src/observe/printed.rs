@@ -35,8 +35,8 @@ pub(crate) fn reads(question: Option<shell::Question>, takes_input: bool) -> Opt
 
 /// Returns the message for output that a pager shows.
 pub(crate) fn paged(output: &TerminalOutput) -> Option<Message> {
-    let (pager, text) = (output.pager?, plain_text(&output.text));
-    Some(Message::Terminal(TerminalMessage::Page { pager, text }))
+    let pager = output.pager?;
+    Some(Message::Terminal(TerminalMessage::Page { pager, text: plain_text(&output.text) }))
 }
 
 /// Returns the message that ends a terminal command whose branch is no longer live.

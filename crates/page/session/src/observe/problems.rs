@@ -6,6 +6,7 @@ use api::Json;
 use base::{Duration, Instant};
 use cluster::{Cluster, ProblemsFormat};
 use i18n::t;
+use kubectl::json_ext::object;
 use protocol::output::strip_sequences;
 use protocol::{AssumptionNote, ClusterProblem, Impact, ProblemList};
 use scenario::History;
@@ -44,14 +45,14 @@ impl ProblemWatcher {
     /// Returns the cluster's current problems.
     pub fn print(&mut self, cluster: &mut Cluster, format: ProblemsFormat) -> String {
         self.drain(cluster);
-        let list = self.views.list_problems(&ClusterFacts(&self.feed, cluster));
+        let list = self.views.list_problems(&ClusterFacts { feed: &self.feed, cluster });
         print(&list, cluster.now(), format)
     }
 
     fn drain(&mut self, cluster: &mut Cluster) {
         self.drained = cluster.now();
         self.feed.drain(cluster, &mut self.views, &mut History::default());
-        self.views.skip_frame(&ClusterFacts(&self.feed, cluster));
+        self.views.skip_frame(&ClusterFacts { feed: &self.feed, cluster });
     }
 }
 
@@ -65,7 +66,8 @@ pub(crate) fn print(list: &ProblemList, now: Instant, format: ProblemsFormat) ->
 }
 
 fn paragraphs(list: &ProblemList, now: Instant) -> Vec<String> {
-    let mut paragraphs: Vec<String> = list.problems.iter().map(|it| describe(it, now)).collect();
+    let mut paragraphs: Vec<String> =
+        list.problems.iter().map(|problem| describe(problem, now)).collect();
     let more = list.total - list.problems.len() as u32;
     if more > 0 {
         paragraphs.push(t!("problems-more", more));
@@ -110,7 +112,8 @@ fn and_more(more: u32) -> Option<String> {
 }
 
 fn age_seconds(problem: &ClusterProblem, now: Instant) -> i64 {
-    (micros(now) / 1_000_000).saturating_sub(problem.since / 1_000_000) as i64
+    const MICROS_PER_SECOND: u64 = 1_000_000;
+    (micros(now) / MICROS_PER_SECOND).saturating_sub(problem.since / MICROS_PER_SECOND) as i64
 }
 
 fn json(list: &ProblemList, now: Instant) -> Json {
@@ -142,8 +145,4 @@ fn impact_json(impact: &Impact) -> Json {
 
 fn assumption_json(note: &AssumptionNote) -> Json {
     object([("object", note.key.as_str().into()), ("text", note.text.as_str().into())])
-}
-
-fn object<const N: usize>(fields: [(&str, Json); N]) -> Json {
-    Json::Object(fields.into_iter().map(|(name, value)| (name.into(), value)).collect())
 }

@@ -44,16 +44,18 @@ impl Source for ClusterSource<'_> {
         if namespace.is_empty() {
             namespace = base::lit!("default");
         }
-        let interest = WatchSpec { namespace, ..WatchSpec::all(Event::INFO) };
-        let list = self.0.server().list(&interest).map(|list| list.items).unwrap_or_default();
-        let (kind, name, uid) = (object.info().kind, object.name(), &object.meta().uid);
+        let spec = WatchSpec { namespace, ..WatchSpec::all(Event::INFO) };
+        let list = self.0.server().list(&spec).map(|list| list.items).unwrap_or_default();
+
+        // In Kubernetes, a kubelet's Events have the node's name in place of its UID.
+        let kind = object.info().kind;
         list.iter()
             .filter_map(|item| item.get::<Event>())
             .filter(|event| {
                 let about = &event.involved_object;
                 about.kind == kind
-                    && about.name == *name
-                    && (about.uid.is_empty() || about.uid == *uid || kind == "Node")
+                    && about.name == *object.name()
+                    && (about.uid.is_empty() || about.uid == object.meta().uid || kind == "Node")
             })
             .cloned()
             .collect()
@@ -108,12 +110,12 @@ impl Source for ClusterSource<'_> {
     }
 
     fn select(&self, kind: &'static KindInfo, namespace: &str, labels: &Selector) -> Vec<Object> {
-        let interest = WatchSpec {
+        let spec = WatchSpec {
             namespace: namespace.into(),
             labels: labels.clone(),
             ..WatchSpec::all(kind)
         };
-        self.0.server().list(&interest).map(|list| list.items).unwrap_or_default()
+        self.0.server().list(&spec).map(|list| list.items).unwrap_or_default()
     }
 
     fn caused_by(&self, revision: i64) -> Vec<Write> {
@@ -127,8 +129,9 @@ impl Source for ClusterSource<'_> {
             record.revision < later.revision && record.kind == later.kind && record.key == later.key
         });
         let mut since_creation = records.take_while(|record| record.verb != "create").map(write);
-        since_creation
-            .find(|it| it.by_hand && matches!(it.verb, "delete" | "deletecollection" | "evict"))
+        since_creation.find(|write| {
+            write.by_hand && matches!(write.verb, "delete" | "deletecollection" | "evict")
+        })
     }
 
     fn fault(&self, object: &Object) -> Option<(Instant, u32)> {
@@ -140,9 +143,10 @@ impl Source for ClusterSource<'_> {
     fn verdicts(&self, pod: &Key) -> Vec<Verdict> {
         let scheduler = self.0.process(ComponentKind::Scheduler, "").map(|process| &process.body);
         let Some(Body::Scheduler(scheduler)) = scheduler else { return Vec::new() };
+
         let decision = scheduler.decision(&pod.namespace, &pod.name);
         let reports = decision.iter().flat_map(|decision| &decision.nodes);
-        let refused = reports.filter_map(|report| {
+        let rejections = reports.filter_map(|report| {
             let (plugin, reasons) = report.rejected.as_ref()?;
             let reasons: Vec<&str> = reasons.iter().map(|reason| reason.as_str()).collect();
             Some(Verdict {
@@ -151,11 +155,16 @@ impl Source for ClusterSource<'_> {
                 reason: reasons.join(", "),
             })
         });
-        refused.take(VERDICTS_MAX).collect()
+        rejections.take(VERDICTS_MAX).collect()
     }
 
     fn assumptions(&self, object: &Object) -> Vec<String> {
-        self.0.server().assumptions_of(object).iter().map(|one| one.message.to_string()).collect()
+        self.0
+            .server()
+            .assumptions_of(object)
+            .iter()
+            .map(|assumption| assumption.message.to_string())
+            .collect()
     }
 
     fn log_tail(&self, pod: &Key, container: &str) -> Option<String> {

@@ -13,6 +13,10 @@ const COLUMNS: &str = include_str!("values/columns.txt");
 const VALUE_MAX: usize = 48;
 /// The key of the row that applies to all kinds.
 const ANY: &str = "*";
+/// The field of a column that depends on the object's state.
+const DEPENDS_ON_STATE: &str = "?";
+/// The field of a column that no field holds.
+const COMPUTED: &str = "-";
 /// The lists whose items the inspector's summary shows by name.
 const LISTS: [&str; 5] = [
     "status.initContainerStatuses",
@@ -38,13 +42,19 @@ pub fn columns(row: &'static str) -> impl Iterator<Item = (&'static str, &'stati
 pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static str> {
     let wanted = headings.filter(|name| !matches!(*name, "NAMESPACE" | "NAME" | "AGE"));
     let wanted: Vec<String> = wanted.map(|name| name.replace(' ', "-")).collect();
-    let shared = |row| columns(row).zip(&wanted).take_while(|((a, _), b)| a == b).count();
-    let most = rows().map(|(_, row)| shared(row)).max().unwrap_or(0);
-    let fits = |row: &'static str| match most {
-        0 => wanted.is_empty() && row.is_empty(),
-        most => shared(row) == most,
+
+    // The best rows have the longest prefix in common with the headings.
+    let shared_count = |row| {
+        columns(row).zip(&wanted).take_while(|((heading, _), wanted)| heading == wanted).count()
     };
-    let mut found: Vec<_> = rows().filter(|(_, row)| fits(row)).collect();
+    let best_count = rows().map(|(_, row)| shared_count(row)).max().unwrap_or(0);
+
+    let mut found: Vec<_> = rows().collect();
+    if best_count == 0 {
+        found.retain(|(_, row)| wanted.is_empty() && row.is_empty());
+    } else {
+        found.retain(|(_, row)| shared_count(row) == best_count);
+    }
     base::sort::by_key(&mut found, |(_, row)| columns(row).count());
     found.into_iter().map(|(kind, _)| kind).collect()
 }
@@ -52,9 +62,10 @@ pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static s
 /// Returns the field that a column shows. If that depends on the object's state, returns the
 /// heading, which [`resolve_column`] resolves.
 pub fn of_column(kind: &str, column: &str) -> Option<&'static str> {
-    let (column, (_, row)) = (column.replace(' ', "-"), rows().find(|(its, _)| *its == kind)?);
+    let column = column.replace(' ', "-");
+    let (_, row) = rows().find(|(other, _)| *other == kind)?;
     let (name, field) = columns(row).find(|(name, _)| *name == column)?;
-    Some(if field == "?" { name } else { field })
+    Some(if field == DEPENDS_ON_STATE { name } else { field })
 }
 
 /// Resolves a heading from [`of_column`] to the field that it currently shows. Other fields are
@@ -75,11 +86,12 @@ pub fn resolve_column(object: Option<&Object>, field: &str) -> String {
 /// `None` if no field holds the value.
 pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, String)> {
     let kind = object.info().singular;
-    if counts::numbers(name).nth(1).is_some()
-        || (name == "Ready" && !matches!(kind, "pod" | "node"))
-    {
+    let is_count = counts::numbers(name).count() >= 2;
+    if is_count || (name == "Ready" && !matches!(kind, "pod" | "node")) {
         return counts::of(cluster, object, name);
     }
+
+    // The label of a row is capitalized. Any other name is that of an item, such as a container.
     let field = if name.starts_with(char::is_uppercase) {
         let column = name.to_uppercase();
         let known = of_column(kind, &column).or_else(|| of_column(ANY, &column));
@@ -89,7 +101,7 @@ pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, 
         let others = ["spec.initContainers", "spec.containers", "status.conditions"];
         item(object, &LISTS, name).or_else(|| item(object, &others, name))?
     };
-    (field != "-").then(|| (object.clone(), field))
+    (field != COMPUTED).then(|| (object.clone(), field))
 }
 
 /// Returns the path of item `name` in the first of `lists` that has one.
@@ -105,8 +117,8 @@ pub fn shown(kind: &str, path: &str, value: Option<&api::Json>) -> String {
     if value.is_some() && editor::is_masked(kind, path) {
         return editor::MASK.into();
     }
-    value.map_or_else(
-        || i18n::t!("provenance-unset").into(),
-        |value| scenario::short(value, VALUE_MAX),
-    )
+    match value {
+        Some(value) => scenario::short(value, VALUE_MAX),
+        None => i18n::t!("provenance-unset").into(),
+    }
 }

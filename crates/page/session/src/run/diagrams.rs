@@ -40,7 +40,7 @@ impl Run {
 
     /// Returns what the view model asks about the displayed cluster.
     pub fn facts(&self) -> ClusterFacts<'_> {
-        ClusterFacts(&self.feed, &self.cluster)
+        ClusterFacts { feed: &self.feed, cluster: &self.cluster }
     }
 
     /// Returns the diagram that the scenario, the link or the scene asks for.
@@ -72,7 +72,7 @@ impl Run {
 
     /// Starts the views over after the displayed cluster was replaced.
     pub(super) fn reset_views(&mut self, memory: HistorySnapshot) {
-        self.feed.turn(&mut self.cluster, &mut self.views, memory);
+        self.feed.reset(&mut self.cluster, &mut self.views, memory);
     }
 
     /// Prepares the diagrams of both clusters for a frame. While the clock is paused, they catch up with
@@ -102,7 +102,7 @@ impl Run {
 
     /// Collects the pending event log lines for a later frame, without drawing the diagrams.
     pub(crate) fn skip_frame(&mut self) {
-        let log = self.views.skip_frame(&ClusterFacts(&self.feed, &self.cluster));
+        let log = self.views.skip_frame(&ClusterFacts { feed: &self.feed, cluster: &self.cluster });
         self.unsent_log.extend(log);
     }
 
@@ -121,7 +121,7 @@ impl Run {
         self.drain();
         let lesson = self.branch_state.session.as_ref();
         self.views.withhold_problems(lesson.map_or(&[], |lesson| lesson.later_faults()));
-        self.views.list_problems(&ClusterFacts(&self.feed, &self.cluster))
+        self.views.list_problems(&ClusterFacts { feed: &self.feed, cluster: &self.cluster })
     }
 
     pub fn decisions(&self) -> &Decisions {

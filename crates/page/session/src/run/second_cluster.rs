@@ -40,7 +40,7 @@ impl SecondCluster {
             decisions: Decisions::default(),
         };
         second.views.subscribe(subscriptions);
-        second.feed.turn(&mut second.cluster, &mut second.views, HistorySnapshot::default());
+        second.feed.reset(&mut second.cluster, &mut second.views, HistorySnapshot::default());
         second
     }
 
@@ -48,7 +48,7 @@ impl SecondCluster {
     pub fn show(&mut self, cluster: Cluster) {
         self.cluster = cluster;
         self.feed = self.feed.of_copy();
-        self.feed.turn(&mut self.cluster, &mut self.views, HistorySnapshot::default());
+        self.feed.reset(&mut self.cluster, &mut self.views, HistorySnapshot::default());
     }
 
     /// Makes the cluster continue with the entries of `log` that it doesn't have yet.

@@ -12,6 +12,7 @@ use i18n::t;
 use protocol::{AttachedCommand, Command, Message, TerminalCommand, TerminalMessage};
 
 use super::{OutputTarget, TerminalContext, Terminals};
+use crate::observe::outputs::line_boundary;
 use crate::observe::printed;
 use crate::outbox::Outbox;
 
@@ -46,10 +47,8 @@ impl Attaching {
         }
         backlog.extend([output.job_notice.as_str(), output.text.as_str()]);
 
-        // A cut within a line could separate a credential from the name that reveals it.
         if let Some(surplus) = backlog.len().checked_sub(BACKLOG_BYTES_MAX) {
-            let newline = backlog.bytes().skip(surplus).position(|byte| byte == b'\n');
-            backlog.drain(..newline.map_or(backlog.len(), |at| surplus + at + 1));
+            backlog.drain(..line_boundary(backlog, surplus));
         }
     }
 }

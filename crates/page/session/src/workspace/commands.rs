@@ -6,11 +6,9 @@ use i18n::t;
 use protocol::{EditorProgram, FileCommand, FileDraft};
 use shell::files::is_placeholder;
 
-use super::{Workspace, is_in_home, is_kubectl_edit, numbered};
+use super::{CourseFiles, Folder, Workspace, is_in_home, is_kubectl_edit, numbered};
 use crate::outbox::Outbox;
 use crate::run::Run;
-use crate::workspace::CourseFiles;
-use crate::workspace::folder::Folder;
 
 impl Workspace {
     /// Handles a command that concerns only the files. Returns the ID of the terminal command whose
@@ -181,10 +179,14 @@ impl Workspace {
             is_replaceable && !files.contains_key(name)
         });
 
+        // The disk keeps the old versions that commands have read, so the new ones become drafts.
         self.remove_folder(&folder.name);
         for (path, old) in run.cluster().home_files() {
             let new = folder.relative(&path).and_then(|relative| folder.files.get(relative));
-            if let Some(new) = new.filter(|new| **new != old && !is_placeholder(&old)) {
+            if let Some(new) = new
+                && *new != old
+                && !is_placeholder(&old)
+            {
                 self.edit(&path, &old, new.to_string(), run);
             }
         }

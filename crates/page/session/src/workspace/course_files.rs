@@ -47,8 +47,12 @@ impl<'a> CourseFiles<'a> {
     pub fn with_edits(workspace: &'a Workspace, folder: &'a str, run: &'a Run) -> CourseFiles<'a> {
         let CourseFiles { paths, lookup } = CourseFiles::new(workspace, folder);
         let lookup = move |path: &str| {
-            let edited = course::may_be_markdown(path).then(|| workspace.edited(folder, path, run));
-            edited.flatten().map_or_else(|| lookup(path), Fetched::Text)
+            if course::may_be_markdown(path)
+                && let Some(text) = workspace.edited(folder, path, run)
+            {
+                return Fetched::Text(text);
+            }
+            lookup(path)
         };
         CourseFiles { paths, lookup: Box::new(lookup) }
     }

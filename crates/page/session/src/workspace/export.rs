@@ -101,20 +101,18 @@ pub(crate) fn add_drafts(
     let log = read_log(&report.log).ok()?;
     let seen = report.seen.as_mut()?;
 
-    let with_contents = log.iter().filter(|entry| !entry.command.is_name_only());
-    let logged: BTreeSet<&str> = with_contents
-        .filter_map(|entry| match &entry.command {
-            Input::File { name, .. } => Some(name.as_str()),
-            _ => None,
-        })
-        .collect();
-    let is_logged = |path: &str| logged.contains(path);
+    let mut logged = BTreeSet::new();
+    for entry in log.iter().filter(|entry| !entry.command.is_name_only()) {
+        if let Input::File { name, .. } = &entry.command {
+            logged.insert(name.as_str());
+        }
+    }
 
     let mut unused: BTreeMap<Str, Str> = BTreeMap::new();
     for folder in &files.folders {
         for (path, text) in &folder.files {
             let path = format!("{}/{path}", folder.name);
-            if !is_logged(&path) {
+            if !logged.contains(path.as_str()) {
                 unused.insert(path.into(), text.as_str().into());
             }
         }
@@ -124,7 +122,7 @@ pub(crate) fn add_drafts(
     for draft in files.editor.drafts.iter().filter(|draft| !draft.is_written) {
         let is_in_folder =
             files.folders.iter().any(|folder| draft.path.starts_with(&format!("{}/", folder.name)));
-        if (is_in_folder || draft.is_private) && !is_logged(&draft.path) {
+        if (is_in_folder || draft.is_private) && !logged.contains(draft.path.as_str()) {
             if !attach(draft, false, &files.editor, attachments) {
                 left_out.push((draft.path.as_str().into(), draft.text.as_str().into()));
             }
@@ -132,6 +130,7 @@ pub(crate) fn add_drafts(
             continue;
         }
 
+        // This file is part of the run already, so its draft ends the log.
         let command =
             Input::File { name: draft.path.as_str().into(), text: draft.text.as_str().into() };
         report.log += &write_log(&[Entry { at: Instant::START + seen.at, command }]);

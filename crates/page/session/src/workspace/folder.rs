@@ -21,6 +21,9 @@ pub(crate) use reach::Reach;
 
 const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
+/// The longest name of a folder, which is also that of its Helm release.
+const NAME_BYTES_MAX: usize = 40;
+
 /// Which revision of a release a chart is rendered for.
 #[derive(Clone, Copy)]
 pub(crate) enum Revision {
@@ -98,9 +101,24 @@ fn chart_inputs(files: &Files) -> Vec<&str> {
     paths
 }
 
+/// Makes the path in a chart's error relative to the folder. `root` is the chart's path there.
+fn below_root(mut error: helm::Error, root: &str) -> helm::Error {
+    if !error.file.is_empty() {
+        error.file = format!("{root}{}", error.file).into();
+    }
+    error
+}
+
 /// Converts a file's bytes to text, whatever its encoding.
 fn decode(contents: &str) -> String {
     manifest::decode(&base::bytes::bytes(contents))
+}
+
+/// Returns whether a path in a chart looks like values that override the defaults.
+fn is_extra_values_file(path: &str) -> bool {
+    let is_values =
+        split(path).0 == "ci/" || (path.contains("values") && !path.starts_with("charts/"));
+    is_values && is_yaml(path) && path != "values.yaml" && !path.starts_with("templates/")
 }
 
 fn is_yaml(path: &str) -> bool {
@@ -128,9 +146,10 @@ impl Folder {
                 }
             }
         }
+
         // The name is also the release's, and the folder's in the terminal.
         let name = folder.name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
-        let name = name[..name.len().min(40)].trim_matches('-');
+        let name = name[..name.len().min(NAME_BYTES_MAX)].trim_matches('-');
 
         let Some(first) = folder.first_file() else {
             return Err(t!("folder-empty").into());
@@ -146,9 +165,15 @@ impl Folder {
         let allowed = self.unignored_files();
         let depth = |path: &str| path.matches('/').count();
         let rank = |path: &&Str| {
-            let known = ["values.yaml", "Chart.yaml"].iter().chain(&KUSTOMIZATIONS);
-            let rank = known.into_iter().position(|known| split(path).1 == *known);
-            (!allowed.contains_key(*path), rank.is_none(), !is_yaml(path), depth(path), rank)
+            let mut entry_points = ["values.yaml", "Chart.yaml"].iter().chain(&KUSTOMIZATIONS);
+            let position = entry_points.position(|name| split(path).1 == *name);
+            (
+                !allowed.contains_key(*path),
+                position.is_none(),
+                !is_yaml(path),
+                depth(path),
+                position,
+            )
         };
         let first = self.files.keys().min_by_key(rank)?.as_str();
 
@@ -211,27 +236,13 @@ impl Folder {
         let chart = self.chart_of(path).unwrap_or_default().trim_end_matches('/');
         let files = self.ignored.allowed(&self.files, &[path.into(), chart.into()]);
 
-        let rendered = match (self.chart_of(path), self.kustomization_of(path)) {
-            (Some(root), _) => self
-                .render_chart(&files, root, &path[root.len()..], revision)
-                .map_err(|error| helm::Error {
-                    file: if error.file.is_empty() {
-                        error.file
-                    } else {
-                        format!("{root}{}", error.file).into()
-                    },
-                    ..error
-                }),
-            (_, Some(root)) => kubectl::kustomize(&self.files, &format!("./{root}"))
-                .map(|yaml| {
-                    Rendering::generated(
-                        yaml,
-                        format!("kubectl apply -k {}", self.in_terminal(root)),
-                        kustomization_inputs(&self.files, root),
-                    )
-                })
-                .map_err(helm::Error::from),
-            _ => self.join_manifests(&files, split(path).0),
+        let rendered = if let Some(root) = self.chart_of(path) {
+            let rendered = self.render_chart(&files, root, &path[root.len()..], revision);
+            rendered.map_err(|error| below_root(error, root))
+        } else if let Some(root) = self.kustomization_of(path) {
+            self.render_kustomization(root)
+        } else {
+            self.join_manifests(&files, split(path).0)
         };
         match rendered {
             Ok(rendering) => {
@@ -249,13 +260,20 @@ impl Folder {
         }
     }
 
+    fn render_kustomization(&self, root: &str) -> Result<Rendering, helm::Error> {
+        let yaml = kubectl::kustomize(&self.files, &format!("./{root}"))?;
+        let command = format!("kubectl apply -k {}", self.in_terminal(root));
+        Ok(Rendering::generated(yaml, command, kustomization_inputs(&self.files, root)))
+    }
+
+    /// Returns a path in this folder as a word of a command in the home directory.
     fn in_terminal(&self, root: &str) -> String {
         let path = format!("./{}/{root}", self.name);
         protocol::shell_word(path.trim_end_matches('/'))
     }
 
     /// Returns the folders around a file that contain one of these files, outermost first.
-    fn marked<'a>(&self, path: &'a str, markers: &[&str]) -> Vec<&'a str> {
+    fn roots_with<'a>(&self, path: &'a str, markers: &[&str]) -> Vec<&'a str> {
         let folders = manifests::folders(path);
         let has =
             |folder: &str, marker| self.files.contains_key(format!("{folder}{marker}").as_str());
@@ -268,11 +286,11 @@ impl Folder {
     }
 
     fn chart_of<'a>(&self, path: &'a str) -> Option<&'a str> {
-        self.marked(path, &["Chart.yaml"]).first().copied()
+        self.roots_with(path, &["Chart.yaml"]).first().copied()
     }
 
     fn kustomization_of<'a>(&self, path: &'a str) -> Option<&'a str> {
-        self.marked(path, &KUSTOMIZATIONS).pop()
+        self.roots_with(path, &KUSTOMIZATIONS).pop()
     }
 
     /// Returns the manifests and the command that installs them. If the open file is another values
@@ -289,11 +307,10 @@ impl Folder {
         let loaded = helm::Ignore::apply(&files);
         let chart = Chart::load(&loaded)?;
         let mut sources = chart_inputs(&loaded);
-        let (name, folder) = (&self.name, self.in_terminal(root));
+        let name = &self.name;
+        let folder = self.in_terminal(root);
         let mut command = format!("helm upgrade --install {name} {folder}");
-        let is_values =
-            split(open).0 == "ci/" || open.contains("values") && !open.starts_with("charts/");
-        if is_values && is_yaml(open) && open != "values.yaml" && !open.starts_with("templates/") {
+        if is_extra_values_file(open) {
             values.merge_file(open, files.get(open).map_or("", |text| text))?;
             command += &format!(" -f {folder}/{open}");
             sources.push(open);
@@ -349,7 +366,7 @@ impl Folder {
 
     fn is_unused(&self, path: &str, written: &BTreeSet<&str>, cluster: &Cluster) -> bool {
         let name = self.in_home(path);
-        cluster.has_placeholder(&name) || !written.contains(path) && !cluster.has_had_file(&name)
+        cluster.has_placeholder(&name) || (!written.contains(path) && !cluster.has_had_file(&name))
     }
 
     /// Says which files `line` doesn't get, if any.

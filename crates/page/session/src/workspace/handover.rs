@@ -17,7 +17,9 @@ impl Workspace {
     /// Writes the files that `line` may read, just before it runs. Returns notices about those that
     /// it doesn't get.
     pub fn hand_over(&mut self, line: &str, run: &mut Run) -> Vec<String> {
-        self.due_downloads.iter().for_each(|input| run.cluster_mut().command(input.clone()));
+        for download in &self.due_downloads {
+            run.cluster_mut().command(download.clone());
+        }
         super::examples::log_examples(line, run.cluster_mut());
         self.reconcile(run);
 
@@ -92,9 +94,12 @@ impl Workspace {
 
     /// Writes a draft because the user asked for it, unless it has a conflict.
     pub(super) fn save(&mut self, path: &str, run: &mut Run) {
-        let Some(draft) = self.draft(path).filter(|_| run.is_live()) else { return };
+        if !run.is_live() {
+            return;
+        }
+        let Some(draft) = self.draft(path) else { return };
+
         if !draft.is_written && !self.has_conflict(draft, run.cluster()) {
-            // Events with the same timestamp come first, as they will in a replay.
             run.finish_instant();
             self.write(path, run);
         }
@@ -116,7 +121,6 @@ impl Workspace {
             return;
         }
 
-        // Events with the same timestamp come first, as they will in a replay.
         run.finish_instant();
         self.reconcile(run);
 

@@ -36,6 +36,7 @@ impl Workspace {
         if run_number != self.run_number || self.is_restored {
             return;
         }
+
         self.is_restored = true;
         self.is_for_figure = stored.is_for_figure;
         self.sent.editor.clone_from(&stored.editor);
@@ -53,7 +54,9 @@ impl Workspace {
                 waiting.push_back(Command::Files(copy));
             }
         }
-        recent.tabs.iter().for_each(|tab| self.open(&tab.path));
+        for tab in &recent.tabs {
+            self.open(&tab.path);
+        }
 
         // These need free names, which are known only once the run has replayed.
         let folder = stored.legacy_folder.map(FileCommand::OpenFolder);
@@ -76,7 +79,9 @@ impl Workspace {
                 let mut carried = Workspace { run_number: self.run_number, ..Workspace::default() };
                 carried.open(path);
                 let draft = carried.edit(path, "", text, run);
-                (draft.base, draft.since, draft.is_private) = (None, 0, true);
+                draft.base = None;
+                draft.since = 0;
+                draft.is_private = true;
                 Some(carried)
             }
             // The author records with the same files at hand. The lesson gets those that are used.
@@ -174,17 +179,21 @@ impl Workspace {
     /// Switches to the drafts of the live branch. A new branch starts with those of its time.
     pub fn follow_branch(&mut self, run: &Run) {
         let live = run.past().live();
-        let Some(left) = self.branch.replace(live).filter(|left| *left != live) else { return };
+        let Some(previous) = self.branch.replace(live) else { return };
+        if previous == live {
+            return;
+        }
 
-        self.other_branches.insert(left, self.editor.clone());
+        self.other_branches.insert(previous, self.editor.clone());
         self.other_branches.retain(|branch, _| run.past().branch(*branch).is_some());
 
         let mut drafts = self.editor.drafts.clone();
         match self.other_branches.remove(&live) {
             Some(editor) => self.editor = editor,
-            None => self.start_branch(left, run),
+            None => self.start_branch(previous, run),
         }
 
+        // What the user typed on the previous branch is kept, unless this one has the same text.
         let manifests = self.open_answer_manifests(run);
         drafts.retain(|draft| {
             !super::is_kubectl_edit(&draft.path)
@@ -192,7 +201,7 @@ impl Workspace {
                 && self.read(&draft.path, run).as_ref() != Some(&draft.text)
         });
         self.left_behind.remove(&live);
-        self.left_behind.insert(left, drafts);
+        self.left_behind.insert(previous, drafts);
     }
 
     /// Returns the tabs and drafts to store. There is one set for the run, so the drafts of other
@@ -228,15 +237,15 @@ impl Workspace {
         editor
     }
 
-    /// Keeps the drafts that a new branch takes over from the branch `left`.
-    fn start_branch(&mut self, left: BranchId, run: &Run) {
+    /// Keeps the drafts that a new branch takes over from the branch `previous`.
+    fn start_branch(&mut self, previous: BranchId, run: &Run) {
         // Undo takes back an action on the cluster, not what was typed since.
-        let is_undo = run.undone().last() == Some(&left);
+        let is_undo = run.undone().last() == Some(&previous);
         let mut drafts = std::mem::take(&mut self.editor.drafts);
         drafts.retain(|draft| {
             is_undo
                 || self.is_own(draft)
-                || !draft.is_written && draft.since <= micros(run.live().now())
+                || (!draft.is_written && draft.since <= micros(run.live().now()))
         });
         self.editor.drafts = drafts;
         self.forget_writes();
@@ -249,7 +258,9 @@ impl Workspace {
 
     /// Treats all drafts as unwritten, because the log that had their writes was cut.
     fn forget_writes(&mut self) {
-        self.editor.drafts.iter_mut().for_each(|draft| draft.is_written = false);
+        for draft in &mut self.editor.drafts {
+            draft.is_written = false;
+        }
     }
 
     /// Opens the file of a step that just began. Of the other files, the last one that the learner
@@ -264,7 +275,9 @@ impl Workspace {
             self.close_finished_files(lesson, run);
             self.fill_in_skipped_manifest(run);
         }
-        lesson.file.iter().for_each(|path| self.open(path));
+        if let Some(path) = &lesson.file {
+            self.open(path);
+        }
     }
 
     fn close_finished_files(&mut self, lesson: &LessonState, run: &Run) {

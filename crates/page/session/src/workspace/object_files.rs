@@ -63,7 +63,9 @@ impl Workspace {
         let text = listing.text?;
         // A file that has stopped matching stays the object's file, because it can have unapplied edits.
         let path = match self.matched.get(key) {
-            Some(path) if source.files.iter().any(|(it, _)| it.as_str() == path) => path.clone(),
+            Some(path) if source.files.iter().any(|(other, _)| other.as_str() == path) => {
+                path.clone()
+            }
             _ => file_name(place),
         };
         let Some(existing) = self.read(&path, run) else {

@@ -11,7 +11,7 @@ use protocol::FileDraft;
 use scenario::credentials::is_credential_file;
 use shell::files::{is_placeholder, placeholder};
 
-use super::Workspace;
+use super::{Workspace, list_paths};
 use crate::credentials::has_credentials;
 use crate::run::Run;
 use crate::workspace::folder::Reach;
@@ -84,8 +84,7 @@ impl Workspace {
         let now = run.now();
         let mut notices = Vec::new();
         if log_length != run.cluster().log().len() || !(from..until).contains(&now) {
-            // Events with the same timestamp come first, as they will in a replay.
-            run.cluster_mut().run_until(now);
+            run.finish_instant();
             notices = self.hand_over_private(&self.covered.line.clone(), None, run);
         }
         (Some(self.covered.until), notices)
@@ -179,11 +178,15 @@ impl Workspace {
             }
         }
 
-        let warning = (!credentials.is_empty())
-            .then(|| t!("file-read-credentials", paths = super::list_paths(&credentials)));
-        let assumption = (!scripts.is_empty())
-            .then(|| t!("file-assumed-executable", paths = super::list_paths(&scripts)));
-        assumption.into_iter().chain(indirect).chain(warning).collect()
+        let mut notices = Vec::new();
+        if !scripts.is_empty() {
+            notices.push(t!("file-assumed-executable", paths = list_paths(&scripts)));
+        }
+        notices.extend(indirect);
+        if !credentials.is_empty() {
+            notices.push(t!("file-read-credentials", paths = list_paths(&credentials)));
+        }
+        notices
     }
 }
 

@@ -97,7 +97,9 @@ impl Workspace {
     pub(crate) fn request(&mut self, folder: &str, paths: &[String]) {
         let Some(listing) = self.listing(folder) else { return };
         let names: Vec<String> = paths.iter().filter_map(|path| listing.resource(path)).collect();
-        names.iter().for_each(|name| self.request_file(name));
+        for name in &names {
+            self.request_file(name);
+        }
     }
 
     /// Returns where a folder was downloaded from, or `None` for one from the user's computer.
@@ -180,7 +182,9 @@ impl Workspace {
         let revision = self.folders_revision;
         for name in std::mem::take(&mut self.repositories.wanted) {
             match self.downloaded_file(&name).map(Ok).or_else(|| fetch(&name)) {
-                None => drop(self.repositories.wanted.insert(name)),
+                None => {
+                    self.repositories.wanted.insert(name);
+                }
                 Some(Ok(text)) => self.add_downloaded_file(name.to_string(), text),
                 Some(Err(error)) => {
                     self.repositories.files.insert(name, Err(error));

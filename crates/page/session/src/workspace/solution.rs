@@ -110,7 +110,9 @@ impl Workspace {
     fn change_object(&mut self, object: &Json, patch: &Json, run: &Run) -> Option<()> {
         let uid = object.at(&["metadata", "uid"]);
         let (path, text, opened) = self.editor.tabs.iter().find_map(|tab| {
-            self.waiting_command(&tab.path).filter(|_| is_kubectl_edit(&tab.path))?;
+            if !is_kubectl_edit(&tab.path) || self.waiting_command(&tab.path).is_none() {
+                return None;
+            }
             let text = self.read(&tab.path, run)?;
             let opened = manifest::parse(&text).ok()?.pop()?.value;
             (opened.at(&["metadata", "uid"]) == uid).then(|| (tab.path.clone(), text, opened))
@@ -129,8 +131,8 @@ impl Workspace {
         let Some(lesson) = run.lesson() else { return };
         let Some((step_file, manifest)) = lesson.skipped_manifest() else { return };
 
-        let (files, starters) = (self.files(run), &lesson.scenario().files);
-        let edits = manifests::merge(manifest, &files, starters, Some(step_file));
+        let starters = &lesson.scenario().files;
+        let edits = manifests::merge(manifest, &self.files(run), starters, Some(step_file));
         for FileEdit { path, before, after } in edits.unwrap_or_default() {
             if self.draft(&path).is_none_or(|draft| !draft.is_typed && !self.is_own(draft)) {
                 self.edit(&path, &before, after, run);

@@ -38,9 +38,9 @@ impl Workspace {
     /// Returns the page at which the folder around a file would open as a tutorial, unless it's open.
     pub(super) fn start_page(&self, path: &str) -> Option<String> {
         let folder = self.folder_of(path).filter(|folder| !self.is_tutorial(&folder.name))?;
-        let page = match self.tutorial_progress().filter(|it| it.folder == folder.name) {
-            Some(progress) => progress.chapter.as_str(),
-            None => {
+        let page = match self.tutorial_progress() {
+            Some(progress) if progress.folder == folder.name => progress.chapter.as_str(),
+            _ => {
                 let pages = folder.files.keys().filter(|page| course::is_markdown(page));
                 let rank =
                     |page: &str| (!page.eq_ignore_ascii_case("README.md"), page.starts_with('.'));

@@ -63,7 +63,9 @@ impl Workspace {
         }
         if run.is_live() {
             self.follow_waiting_commands(run, commands);
-            lesson.into_iter().for_each(|lesson| self.follow_step(lesson, run));
+            if let Some(lesson) = lesson {
+                self.follow_step(lesson, run);
+            }
         }
 
         let view = self.view(run);

@@ -4,6 +4,7 @@ use api::wire::WatchSpec;
 use api::{Json, KindInfo, Object};
 use cluster::Cluster;
 use drill::Source;
+use viewmodel::is_kubectl;
 
 /// The kinds that can affect a drill.
 const KINDS: [(&str, &[&str]); 5] = [
@@ -27,6 +28,7 @@ const KINDS: [(&str, &[&str]); 5] = [
 ];
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
+/// Returns the user's objects as one file.
 pub(super) fn source(cluster: &Cluster) -> Source {
     let kinds = KINDS
         .iter()
@@ -40,7 +42,10 @@ pub(super) fn source(cluster: &Cluster) -> Source {
 
 /// Returns whether an object is the user's, rather than a controller's or part of the cluster.
 fn is_users(object: &Object) -> bool {
-    let (kind, namespace, name) = (object.info().kind, object.namespace(), &**object.name());
+    let kind = object.info().kind;
+    let namespace = object.namespace();
+    let name = object.name().as_str();
+
     let is_built_in = matches!(
         (kind, name),
         ("ServiceAccount", "default") | ("Service", "kubernetes") | (_, "kube-root-ca.crt")
@@ -48,6 +53,7 @@ fn is_users(object: &Object) -> bool {
     let is_system = namespace.starts_with("kube-")
         || namespace == "ingress-nginx"
         || name.starts_with("system-");
+
     !is_built_in
         && !is_system
         && !name.starts_with("sh.helm.release.")
@@ -62,10 +68,11 @@ fn as_written(object: &Object) -> Json {
         .get(LAST_APPLIED)
         .and_then(|text| Json::parse(text.as_bytes()).ok());
     // Commands such as `kubectl scale` change an object without updating the annotation.
-    let is_current = object.meta().managed_fields.iter().all(|entry| {
-        !entry.manager.starts_with("kubectl") || entry.manager == "kubectl-client-side-apply"
-    });
-    if let Some(applied) = applied.filter(|_| is_current) {
+    let is_current =
+        object.meta().managed_fields.iter().all(|entry| {
+            !is_kubectl(&entry.manager) || entry.manager == "kubectl-client-side-apply"
+        });
+    if is_current && let Some(applied) = applied {
         return applied;
     }
 
@@ -77,7 +84,7 @@ fn as_written(object: &Object) -> Json {
 
     let mut owners = object.meta().managed_fields.iter();
     let is_autoscaled =
-        owners.any(|entry| entry.subresource == "scale" && !entry.manager.starts_with("kubectl"));
+        owners.any(|entry| entry.subresource == "scale" && !is_kubectl(&entry.manager));
     if let Some(spec) = json.get_mut("spec") {
         let is_headless = spec.get("clusterIP").and_then(Json::as_str) == Some("None");
         let is_assigned = |name: &str| match name {

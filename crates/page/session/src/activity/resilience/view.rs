@@ -3,11 +3,14 @@
 use std::fmt::Write as _;
 
 use drill::formats::{escape, html};
-use drill::{Options, Report};
+use drill::{Finding, Fix, Options, Report};
 use i18n::t;
 use protocol::{Message, ResilienceMessage};
 
 use super::Resilience;
+
+/// The number of nodes that the form shows until the user changes it.
+const NODES_DEFAULT: u32 = 3;
 
 /// Returns a button whose `value` is its action.
 fn button(action: &str, class: &str, label: &str) -> String {
@@ -21,6 +24,19 @@ fn main_button(action: &str, class: &str, label: &str) -> String {
     format!(
         r#"<button type="button" id="drill-main" class="{class}" value="{action}">{label}</button>"#
     )
+}
+
+/// Returns the buttons that copy a fix and open it in the editor.
+fn fix_buttons(fix: &Fix) -> String {
+    let change = if fix.values.is_empty() { fix.patch.clone() } else { fix.values.join(" ") };
+    // A parser drops a literal carriage return, which a patch for a CRLF file needs.
+    let change = change.split('\r').map(escape).collect::<Vec<_>>().join("&#13;");
+
+    let copy = format!(
+        r#"<button type="button" id="drill-copy-diff" class="button outlined" value="copy-diff" data-copy="{change}">{}</button>"#,
+        t!("resilience-copy-diff"),
+    );
+    copy + &button("open-fix", "button soft", t!("resilience-open-fix"))
 }
 
 impl Resilience {
@@ -51,6 +67,7 @@ impl Resilience {
                 html::heading(report, t!("resilience-running"))
             );
         }
+
         let title =
             if self.is_canceled { t!("resilience-canceled").into() } else { report.title() };
         let buttons = [
@@ -80,33 +97,34 @@ impl Resilience {
         if self.shows_settings {
             return self.settings(Some(report));
         }
-        let Some(finding) = report.findings.get(self.selected) else {
-            let has_passed =
-                self.running.is_none() && !self.is_canceled && report.errors.is_empty();
-            let verdict = if report.untested().is_empty() {
-                t!("resilience-passed")
-            } else {
-                t!("resilience-incomplete")
-            };
-            let text = format!(r#"<div class="overview"><p class="sheet">{verdict}</p></div>"#);
-            return if has_passed { text } else { String::new() };
+        match report.findings.get(self.selected) {
+            Some(finding) => self.finding(report, finding),
+            None => self.conclusion(report),
+        }
+    }
+
+    /// Says that a test without findings has passed. Empty if it hasn't run to its end.
+    fn conclusion(&self, report: &Report) -> String {
+        if self.running.is_some() || self.is_canceled || !report.errors.is_empty() {
+            return String::new();
+        }
+
+        let text = if report.untested().is_empty() {
+            t!("resilience-passed")
+        } else {
+            t!("resilience-incomplete")
         };
+        format!(r#"<div class="overview"><p class="sheet">{text}</p></div>"#)
+    }
+
+    /// Returns the selected finding, with its buttons.
+    fn finding(&self, report: &Report, finding: &Finding) -> String {
         let link = |action: &str, class: &str, label: &str| {
             let link = escape(&finding.link);
             format!(
                 r#"<button type="button" id="drill-{action}" class="{class}" value="{action}" data-link="{link}">{label}</button>"#
             )
         };
-        let fix_buttons = finding.fix.as_ref().map(|fix| {
-            let change = if fix.values.is_empty() { fix.patch.clone() } else { fix.values.join(" ") };
-            let copy = format!(
-                r#"<button type="button" id="drill-copy-diff" class="button outlined" value="copy-diff" data-copy="{}">{}</button>"#,
-                // A parser drops a literal carriage return, which a patch for a CRLF file needs.
-                change.split('\r').map(escape).collect::<Vec<_>>().join("&#13;"),
-                t!("resilience-copy-diff"),
-            );
-            copy + &button("open-fix", "button soft", t!("resilience-open-fix"))
-        });
 
         let [_, _, rate, delay, _] = self.number_fields();
         format!(
@@ -114,7 +132,7 @@ impl Resilience {
             html::finding(report, self.selected),
             link("replay", "primary", t!("resilience-replay")),
             link("copy", "button outlined", t!("resilience-copy")),
-            fix_buttons.unwrap_or_default(),
+            finding.fix.as_ref().map(fix_buttons).unwrap_or_default(),
         )
     }
 
@@ -123,7 +141,7 @@ impl Resilience {
         let Options { seeds, rate, clients, proxy_delay, .. } = self.options;
         let fields = [
             ("seeds", t!("resilience-seeds"), seeds),
-            ("nodes", t!("resilience-nodes"), self.nodes.unwrap_or(3)),
+            ("nodes", t!("resilience-nodes"), self.nodes.unwrap_or(NODES_DEFAULT)),
             ("rate", t!("resilience-rate"), rate),
             ("delay", t!("resilience-delay"), proxy_delay.as_millis() as u32),
             ("clients", t!("resilience-clients"), clients),
@@ -165,11 +183,13 @@ impl Resilience {
                 let _ = write!(out, r#"<tr><th scope="row">{title}"#);
                 for (field, label) in fields {
                     let mut settings = self.options.images.iter();
-                    let set = settings.find(|set| {
-                        (&set.workload, &set.container, &*set.field) == (&row.id, container, field)
+                    let setting = settings.find(|setting| {
+                        setting.workload == row.id
+                            && setting.container == *container
+                            && setting.field == field
                     });
                     let name = escape(&format!("{} {container} {field}", row.id));
-                    let value = escape(set.map_or("", |set| &set.value));
+                    let value = escape(setting.map_or("", |setting| &setting.value));
                     let _ = write!(
                         out,
                         r#"<td><input type="text" name="{name}" value="{value}" aria-label="{title}, {label}">"#

@@ -57,6 +57,8 @@ impl Inventory {
             self.add_credentials(&place, vec![value]);
         }
 
+        // A value should be reported once. First note those that an object or a text's own
+        // credentials account for.
         let used = self.used_values();
         let mut findings = Vec::new();
         let mut named: HashSet<ValueId> = used.objects.keys().copied().collect();
@@ -77,6 +79,7 @@ impl Inventory {
             findings.push((place, text, values, matches));
         }
 
+        // Any other value is reported with the first text that has it.
         let mut found = BTreeSet::new();
         for (place, text, mut values, matches) in findings {
             for id in matches.iter().map(|found| found.id).collect::<BTreeSet<ValueId>>() {
@@ -86,7 +89,7 @@ impl Inventory {
                 // A file can be taken out of a link, so it's worth naming in any case.
                 let is_file = matches!(place, Place::File(_));
                 let lacks_name = named.insert(id);
-                if lacks_name || is_file && (is_random(spelling) || text.trim() == spelling) {
+                if lacks_name || (is_file && (is_random(spelling) || text.trim() == spelling)) {
                     values.push(spelling.clone());
                 }
             }
@@ -101,6 +104,7 @@ impl Inventory {
             }
         }
 
+        // An object is named only if the export has one of its values.
         for id in found {
             for object in used.objects.get(&id).into_iter().flatten() {
                 self.add_credentials(object, vec![used.spellings[&id].clone()]);
@@ -135,8 +139,8 @@ impl Inventory {
             spellings: HashMap::default(),
             objects: HashMap::default(),
         };
-        for value in self.facts.values.iter().filter(|it| !is_public(&it.value, &self.known)) {
-            for spelling in value.spellings.iter().filter(|it| !is_public(it, &self.known)) {
+        for value in self.facts.values.iter().filter(|used| !is_public(&used.value, &self.known)) {
+            for spelling in value.spellings.iter().filter(|text| !is_public(text, &self.known)) {
                 let id = used.finder.add(spelling);
                 used.spellings.entry(id).or_insert_with(|| spelling.clone());
                 if let Some(object) = &value.object {
@@ -151,7 +155,9 @@ impl Inventory {
     /// are the files that a line makes a Secret from, and the line itself if values may come from elsewhere.
     fn of_unrecorded_writers(&self) -> Vec<(String, String)> {
         let mut writers: Vec<&Writer> = self.writers.iter().collect();
-        writers.retain(|it| !self.facts.has_run(&it.line) && !self.known.contains(&it.line));
+        writers.retain(|writer| {
+            !self.facts.has_run(&writer.line) && !self.known.contains(&writer.line)
+        });
 
         // The working directory is unknown, so any file or directory with the name counts.
         let mut files = BTreeMap::<&str, Vec<(&String, &String)>>::new();
@@ -180,7 +186,8 @@ impl Inventory {
     pub fn shown_in(mut self, text: &str) -> Inventory {
         // The text can also show a value that a command has computed, which no input has.
         let used = self.used_values();
-        let computed: BTreeSet<ValueId> = used.finder.find(text).iter().map(|it| it.id).collect();
+        let computed: BTreeSet<ValueId> =
+            used.finder.find(text).iter().map(|found| found.id).collect();
         self.search();
 
         let mut finder = Finder::new();
@@ -208,7 +215,8 @@ impl Inventory {
     /// Describes where the latest version of a file has its first credential, if the text shows that.
     /// Otherwise, says whether the file's name makes it count.
     pub(super) fn position_in(&self, path: &str) -> Option<String> {
-        let (text, values) = (self.files.get(path)?, self.credentials.get(path)?);
+        let text = self.files.get(path)?;
+        let values = self.credentials.get(path)?;
         match first_in_text(text, &|value| values.contains(value)) {
             Some(Occurrence { line, name: Some(name) }) => {
                 Some(t!("export-line-and-name", line, name))

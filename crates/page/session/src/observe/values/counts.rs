@@ -8,6 +8,9 @@ use api::wire::WatchSpec;
 use api::{Kind as _, Object};
 use cluster::Cluster;
 
+/// The number of thousandths in a whole.
+const MILLI: f64 = 1_000.0;
+
 /// Returns the object and field behind a count. `text` distinguishes several counts of one object.
 pub fn of(cluster: &Cluster, object: &Object, text: &str) -> Option<(Object, String)> {
     let field = match object.info().kind {
@@ -42,8 +45,10 @@ fn newest_request(cluster: &Cluster, node: &Object, text: &str) -> Option<(Objec
     let pods = cluster.server().list(&WatchSpec::all(Pod::INFO)).ok()?.items;
     let requests = pods.into_iter().filter_map(|object| {
         let pod = object.get::<Pod>().filter(|pod| pod.spec.node_name == *node.name())?;
-        let has_ended = pod.has_finished();
-        request(pod, text).filter(|_| !has_ended).map(|field| (object, field))
+        if pod.has_finished() {
+            return None;
+        }
+        request(pod, text).map(|field| (object, field))
     });
     requests.max_by_key(|(pod, _)| pod.meta().creation_timestamp)
 }
@@ -60,26 +65,31 @@ fn is_memory(text: &str) -> bool {
     text.contains(['B', 'G', 'M'])
 }
 
+/// Returns the path of a Pod's first request for the resource that `text` shows.
 fn request(pod: &Pod, text: &str) -> Option<String> {
-    let what = if is_memory(text) { "memory" } else { "cpu" };
-    let asks = pod
-        .spec
-        .containers
-        .iter()
-        .find(|container| container.resources.requests.get(what).is_some())?;
-    Some(format!("spec.containers[{}].resources.requests.{what}", asks.name))
+    let resource = if is_memory(text) { "memory" } else { "cpu" };
+    let mut containers = pod.spec.containers.iter();
+    let container =
+        containers.find(|container| container.resources.requests.get(resource).is_some())?;
+    Some(format!("spec.containers[{}].resources.requests.{resource}", container.name))
 }
 
 /// Returns the path of the quota usage that `text` shows, or else of the one closest to its limit.
 fn used(quota: &ResourceQuota, text: &str) -> Option<String> {
     let status = &quota.status;
-    let (what, _) = status.hard.iter().max_by_key(|(what, hard)| {
-        let used = status.used.get(what).cloned().unwrap_or_default();
-        let [is, most] = [&used, *hard].map(|amount| amount.milli_value() as f64 / 1e3);
-        let shows = |pair: [String; 2]| numbers(text).eq(pair.iter().map(String::as_str));
-        let usage = shows([used.to_string(), hard.to_string()])
-            || shows([is.to_string(), most.to_string()]);
-        (usage, is_memory(text) && what.ends_with("memory"), (is / most * 1e3) as i64)
+    let is_shown = |amounts: [String; 2]| numbers(text).eq(amounts.iter().map(String::as_str));
+
+    let (resource, _) = status.hard.iter().max_by_key(|(resource, hard)| {
+        let used = status.used.get(resource).cloned().unwrap_or_default();
+        let [used_units, hard_units] =
+            [&used, *hard].map(|amount| amount.milli_value() as f64 / MILLI);
+
+        // A diagram may write `500m` as `0.5`.
+        let has_numbers = is_shown([used.to_string(), hard.to_string()])
+            || is_shown([used_units.to_string(), hard_units.to_string()]);
+        let has_unit = is_memory(text) && resource.ends_with("memory");
+        let used_per_mille = (used_units / hard_units * MILLI) as i64;
+        (has_numbers, has_unit, used_per_mille)
     })?;
-    Some(format!("status.used[{what}]"))
+    Some(format!("status.used[{resource}]"))
 }

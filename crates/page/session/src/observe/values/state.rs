@@ -11,13 +11,13 @@ pub fn status(object: &Object) -> String {
     if let Some(pod) = object.get::<Pod>() {
         return of_pod(pod);
     }
+
     let field = if let Some(node) = object.get::<Node>() {
-        let ready = node.is_ready();
-        if ready && node.spec.unschedulable { "spec.unschedulable" } else { "Ready" }
+        if node.is_ready() && node.spec.unschedulable { "spec.unschedulable" } else { "Ready" }
     } else if object.meta().deletion_timestamp.is_some() {
         DELETED
     } else if let Some(job) = object.get::<Job>() {
-        let last = job.status.conditions.iter().rfind(|c| c.status == "True");
+        let last = job.status.conditions.iter().rfind(|condition| condition.status == "True");
         last.map_or("status.active", |condition| condition.type_.as_str())
     } else {
         "status.phase"
@@ -27,10 +27,12 @@ pub fn status(object: &Object) -> String {
 
 fn of_pod(pod: &Pod) -> String {
     let word = viewmodel::pod_state(pod).word;
-    let init = word.strip_prefix("Init:");
-    let reason = init.unwrap_or(&word);
-    let others = if init.is_some() { 0 } else { pod.status.init_container_statuses.len() };
-    for (place, ContainerStatus { state, .. }) in containers(pod).skip(others) {
+    let init_reason = word.strip_prefix("Init:");
+    let reason = init_reason.unwrap_or(&word);
+
+    // Once the Pod is initialized, its status comes from the other containers.
+    let skipped = if init_reason.is_some() { 0 } else { pod.status.init_container_statuses.len() };
+    for (place, ContainerStatus { state, .. }) in containers(pod).skip(skipped) {
         if state.waiting.as_ref().is_some_and(|waiting| waiting.reason == reason) {
             return format!("{place}.state.waiting.reason");
         }
@@ -38,11 +40,12 @@ fn of_pod(pod: &Pod) -> String {
             return format!("{place}.state.terminated.reason");
         }
     }
+
     let field = match reason {
         "Terminating" => DELETED,
         "SchedulingGated" => "spec.schedulingGates",
         "NotReady" => "Ready",
-        _ if init.is_some() => "Initialized",
+        _ if init_reason.is_some() => "Initialized",
         _ if pod.status.reason == reason => "status.reason",
         _ => "status.phase",
     };

@@ -61,7 +61,7 @@ fn no_diagram_gives_away_a_problem_that_a_lesson_withholds() {
 
     let mut count_mentions = |withheld: &[String]| {
         views.withhold_problems(withheld);
-        let answers = views.frame(&ClusterFacts(&feed, &cluster)).0.into_iter();
+        let answers = views.frame(&ClusterFacts { feed: &feed, cluster: &cluster }).0.into_iter();
         let answers = answers.filter_map(|frame| frame.answer);
         answers.filter(|it| it.text.contains("Service shop") || it.why.contains("wbe")).count()
     };

@@ -547,7 +547,7 @@ fn thousands_of_failing_pods_are_one_problem_and_scans_are_spaced_out() {
         cluster.run_for(Duration::secs(if wall_ms == 0.0 { 150 } else { 1 }));
         feed.drain(cluster, &mut views, &mut scenario::History::default());
         views.set_wall_clock(wall_ms);
-        views.frame(&ClusterFacts(&feed, cluster));
+        views.frame(&ClusterFacts { feed: &feed, cluster });
         (!views.has_pending_problems(), views.take_problems())
     };
 

@@ -104,7 +104,7 @@ impl Watched {
             }
             self.cluster.run_until(next);
             self.feed.drain(&mut self.cluster, &mut self.views, &mut History::default());
-            self.views.frame(&ClusterFacts(&self.feed, &self.cluster));
+            self.views.frame(&ClusterFacts { feed: &self.feed, cluster: &self.cluster });
         }
     }
 
@@ -122,7 +122,7 @@ impl Watched {
         let mut left: VecDeque<_> = log[cluster.log().len()..].iter().cloned().collect();
         left.remove(place - cluster.log().len());
         let (mut feed, mut views) = (self.feed.of_copy(), Views::default());
-        feed.turn(&mut cluster, &mut views, self.views.memory());
+        feed.reset(&mut cluster, &mut views, self.views.memory());
         let mut fork = Watched { past: RunHistory::new(&cluster, "fork"), cluster, feed, views };
         fork.come(self.cluster.now(), left);
         fork

@@ -64,7 +64,7 @@ fn problems(cluster: &Cluster) -> Vec<(String, Key)> {
     let mut views = Views::default();
     views.subscribe(&[Subscription::new(View::Cluster, None)]);
     feed.drain(&mut cluster, &mut views, &mut History::default());
-    views.frame(&ClusterFacts(&feed, &cluster));
+    views.frame(&ClusterFacts { feed: &feed, cluster: &cluster });
 
     let list = views.take_problems().unwrap_or_default();
     list.problems.into_iter().map(|problem| (problem.id, problem.key)).collect()

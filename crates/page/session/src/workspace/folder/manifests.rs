@@ -1,5 +1,6 @@
 //! Selects the plain manifests of a folder and its subfolders, and writes the command that applies them.
 
+use api::json::{Json, text_at};
 use base::{BTreeSet, Str};
 use helm::Files;
 
@@ -43,7 +44,7 @@ impl<'a> Manifest<'a> {
 
         let mut objects = Vec::new();
         for value in documents.iter().map(|document| &document.value) {
-            let Some(version) = value.get("apiVersion").and_then(|it| it.as_str()) else {
+            let Some(version) = value.get("apiVersion").and_then(Json::as_str) else {
                 continue;
             };
             let group = version.split('/').next().unwrap_or_default();
@@ -52,10 +53,8 @@ impl<'a> Manifest<'a> {
                 return Ok(None);
             }
 
-            for object in value.get("items").map_or(std::slice::from_ref(value), |it| it.items()) {
-                let field = |path: &[&str]| {
-                    object.at(path).and_then(|it| it.as_str()).unwrap_or_default().to_owned()
-                };
+            for object in value.get("items").map_or(std::slice::from_ref(value), Json::items) {
+                let field = |path: &[&str]| text_at(object, path).to_owned();
                 let namespace = field(&["metadata", "namespace"]);
                 objects.push([field(&["kind"]), namespace, field(&["metadata", "name"])]);
             }
@@ -144,19 +143,23 @@ impl Folder {
 
     /// Returns the command that applies `manifests` and none of the `excluded` files.
     fn apply_command(&self, manifests: &[Manifest<'_>], excluded: &[&str]) -> String {
-        let directories: BTreeSet<&str> = manifests.iter().map(|it| split(it.path).0).collect();
+        let directories: BTreeSet<&str> =
+            manifests.iter().map(|manifest| split(manifest.path).0).collect();
         let is_recursive = directories.len() > 1;
+
+        // A folder with an excluded file can't be an operand.
         let mut mixed: BTreeSet<&str> = excluded.iter().map(|path| split(path).0).collect();
         if is_recursive {
             mixed.extend(excluded.iter().copied().flat_map(folders));
         }
 
         // kubectl goes by name, so it could reach a Namespace after the objects in it.
-        let late = manifests.iter().skip_while(|it| it.is_prerequisite());
-        let mut operands: Vec<&str> =
-            late.filter(|it| it.is_prerequisite()).map(|it| it.path).collect();
+        let late = manifests.iter().skip_while(|manifest| manifest.is_prerequisite());
+        let late = late.filter(|manifest| manifest.is_prerequisite());
+        let mut operands: Vec<&str> = late.map(|manifest| manifest.path).collect();
         for path in manifests.iter().map(|manifest| manifest.path) {
-            let mut around = folders(path).filter(|it| is_recursive || *it == split(path).0);
+            let mut around =
+                folders(path).filter(|folder| is_recursive || *folder == split(path).0);
             let operand = around.find(|folder| !mixed.contains(folder)).unwrap_or(path);
             if !operands.contains(&operand) {
                 operands.push(operand);

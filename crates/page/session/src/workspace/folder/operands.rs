@@ -73,7 +73,7 @@ pub(super) fn paths(words: &[String]) -> Vec<&str> {
             || word.contains(['/', '.'])
             || PATH_FLAGS.iter().any(|prefix| flag.starts_with(prefix));
 
-        if previous == "<" || may_be_path && !is_excluded {
+        if previous == "<" || (may_be_path && !is_excluded) {
             // Covers `-fa,b`, `--from-file=key=path` and curl's `@path`.
             let items = word.strip_prefix("-f").unwrap_or(word).split(',');
             let values = items.filter_map(|item| item.rsplit('=').next());

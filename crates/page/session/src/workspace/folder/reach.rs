@@ -27,7 +27,10 @@ impl Reach {
             if program == "cd" {
                 directory =
                     resolve(&directory, arguments.first().map_or("~", String::as_str), cluster);
-                reach.paths.extend((!contains(&directory, &reach.home)).then(|| directory.clone()));
+                // Going home, or further up, would otherwise count as reading every file.
+                if !contains(&directory, &reach.home) {
+                    reach.paths.push(directory.clone());
+                }
                 continue;
             }
 
@@ -63,9 +66,9 @@ impl Reach {
         let absolute = join(&self.home, path);
         self.paths.iter().any(|pattern| match pattern.split_once(['*', '?']) {
             Some((start, rest)) => {
-                absolute.starts_with(start)
-                    && absolute
-                        .ends_with(rest.rsplit(['*', '?', ']', '}']).next().unwrap_or_default())
+                // Only the text before the first wildcard and after the last is compared.
+                let end = rest.rsplit(['*', '?', ']', '}']).next().unwrap_or_default();
+                absolute.starts_with(start) && absolute.ends_with(end)
             }
             None => contains(pattern, &absolute),
         })

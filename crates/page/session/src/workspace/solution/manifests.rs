@@ -23,6 +23,7 @@ pub(super) fn merge(
     let starter = |path: &str| {
         starters.iter().find(|(name, _)| name == path).map_or("", |(_, text)| text.as_str())
     };
+
     let step_file = step_file.filter(|path| is_standalone_manifest(path));
     let others = files.keys().map(Str::as_str).filter(|path| is_standalone_manifest(path));
     let candidates: Vec<&str> = step_file.into_iter().chain(others).collect();
@@ -38,7 +39,7 @@ pub(super) fn merge(
     let objects = manifest::parse(manifest).ok()?;
     let new_file = numbered(&name_after_object(manifest), |path| !files.contains_key(path));
     let empty_step_file =
-        step_file.filter(|path| documents(starter(path)).all(|it| name(&it).is_none()));
+        step_file.filter(|path| documents(starter(path)).all(|document| name(&document).is_none()));
     let default_file = objects.iter().find_map(file_of).or(empty_step_file).unwrap_or(&new_file);
 
     let mut edits: Vec<FileEdit> = Vec::new();
@@ -71,7 +72,7 @@ fn with_object(text: &str, object: &Document, solution: &[Document]) -> String {
     }
 
     let new = format!("{}\n", object.text().trim_end());
-    let namespace = |it: &Document| it.value.at(&["metadata", "namespace"]).cloned();
+    let namespace = |document: &Document| document.value.at(&["metadata", "namespace"]).cloned();
     let replaced = documents(text)
         .filter(|other| is_namesake(other, object))
         .filter(|other| solution.iter().all(|solved| solved.value != other.value))
@@ -85,7 +86,8 @@ fn with_object(text: &str, object: &Document, solution: &[Document]) -> String {
 
 /// Returns whether a text is valid YAML that consists of one or more named objects.
 fn has_objects(text: &str) -> bool {
-    let is_object = |it: &Document| it.value.get("kind").is_some() && name(it).is_some();
+    let is_object =
+        |document: &Document| document.value.get("kind").is_some() && name(document).is_some();
     manifest::parse(text).is_ok_and(|all| !all.is_empty() && all.iter().all(is_object))
 }
 
@@ -99,6 +101,8 @@ fn name(document: &Document) -> Option<&str> {
 
 /// Ignores the namespace and letter case, either of which may be the mistake to fix.
 fn is_namesake(a: &Document, b: &Document) -> bool {
-    let kind = |it: &Document| it.value.get("kind").and_then(Json::as_str).map(str::to_lowercase);
+    let kind = |document: &Document| {
+        document.value.get("kind").and_then(Json::as_str).map(str::to_lowercase)
+    };
     kind(a) == kind(b) && name(a).map(str::to_lowercase) == name(b).map(str::to_lowercase)
 }

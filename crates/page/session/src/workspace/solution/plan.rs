@@ -50,10 +50,11 @@ pub(super) fn actions(lesson: &LessonSession, mut cluster: Cluster) -> Vec<Actio
 
         for edit in edits {
             write(&mut cluster, &edit.path, &edit.after);
-            let apply = matches!(event, TimelineEvent::Apply(_))
-                .then(|| apply_command(&edit.path, &cluster));
+            let path = edit.path.clone();
             actions.push(Action::EditFile(edit));
-            actions.extend(apply);
+            if matches!(event, TimelineEvent::Apply(_)) {
+                actions.push(apply_command(&path, &cluster));
+            }
         }
     }
     actions
@@ -121,9 +122,10 @@ fn kubectl_edit(event: &TimelineEvent, cluster: &Cluster) -> Option<[Action; 3]>
         }
         TimelineEvent::Run(line) => {
             let last = Invocation::all_in(line).pop()?;
-            EDITING_VERBS
-                .contains(&last.kubectl_verb())
-                .then(|| format!("{} -o json", line.trim_end()))?
+            if !EDITING_VERBS.contains(&last.kubectl_verb()) {
+                return None;
+            }
+            format!("{} -o json", line.trim_end())
         }
         _ => return None,
     };
@@ -132,9 +134,11 @@ fn kubectl_edit(event: &TimelineEvent, cluster: &Cluster) -> Option<[Action; 3]>
     let metadata = |field| after.at(&["metadata", field]).and_then(Json::as_str);
     let name = format!("{}/{}", after.get("kind")?.as_str()?.to_lowercase(), metadata("name")?);
     let (_, current_namespace) = cluster.terminal_context();
-    let target = match metadata("namespace").filter(|it| *it != current_namespace.as_str()) {
-        Some(namespace) => format!("{name} -n {namespace}"),
-        None => name.clone(),
+    let target = match metadata("namespace") {
+        Some(namespace) if namespace != current_namespace.as_str() => {
+            format!("{name} -n {namespace}")
+        }
+        _ => name.clone(),
     };
 
     let before = printed_object(&format!("kubectl get {target} -o json"), cluster)?;
