@@ -131,7 +131,7 @@ scene:
       duration: 4s
       checks:
       - request: {get: "http://web/", from: client, times: 30, distinctPods: 3}
-    - text: The client sends 300 requests, and the [three rules](part/kube-proxy/node-1#rule-*) give each [Pod](pod/default/web-*) about a third.
+    - text: The client sends 300 more requests, and the [three rules](part/kube-proxy/node-1#rule-*) give each [Pod](pod/default/web-*) about a third.
       passage: >-
         You scale to three [Pods](pod/default/web-*), and kube-proxy writes
         [three rules](part/kube-proxy/node-1#rule-*), which the kernel tries in order. The first takes a third of the

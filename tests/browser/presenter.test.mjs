@@ -91,6 +91,45 @@ test("the notes outlast a reload of either window, and stay closed once closed",
   assert.equal(context.pages().length, pageCount);
 });
 
+test("the timer, the timeline and the notices are in the notes window, and the room sees none of them", async () => {
+  const { page, context } = await open("#scene/9/2");
+  await isReady(page);
+  await advanceUntil(page, page.locator(".present-last code"));
+  assert.equal(await page.locator(".present-bar .track").count(), 0);
+
+  const [notes] = await Promise.all([context.waitForEvent("page"), keys(page, "s")]);
+  const timer = notes.getByRole("timer");
+  await timer.filter({ hasNotText: "0:00" }).waitFor();
+  const startedAt = () => page.evaluate(() => Number(sessionStorage.getItem("orrery:timer-started-at")));
+  const firstStart = await startedAt();
+  await notes.getByRole("button", { name: "Restart timer" }).click();
+  assert.ok((await startedAt()) > firstStart);
+
+  await notes.getByRole("slider").click({ position: { x: 4, y: 20 } });
+  await advanceUntil(page, page.locator("#return"));
+  await page.locator("#return").click();
+
+  await page.locator("#present-command").fill("kubectl run extra --image=nginx");
+  await keys(page, "Enter");
+  await advanceUntil(page, notes.getByText("Next discards your changes"));
+  assert.equal(await page.getByText("Next discards your changes").count(), 0);
+  await notes.close();
+});
+
+test("the one-hour route skips scenes, also after a reload", async () => {
+  const { page } = await open("#scene/4");
+  await isReady(page);
+  await keys(page, "o");
+  await page.getByRole("radio", { name: "9 scenes" }).check();
+  await page.locator(".skipped", { hasText: "etcd" }).waitFor();
+
+  await page.reload();
+  await isReady(page);
+  await advanceUntil(page, page.locator("#present-command"));
+  await keys(page, "Shift+PageDown");
+  await advanceUntil(page, () => page.url().endsWith("#scene/9"));
+});
+
 test("the wake lock is taken again when the page returns, and released on exit", async () => {
   const { page } = await open("#scene/9");
   await isReady(page);

@@ -32,7 +32,7 @@ pub fn draw(painter: &mut Painter, area: Area, container: &Item) {
 
     let (left, right) = if area.w < NARROW_BELOW_W { (7.0, 4.0) } else { (13.0, 8.0) };
     let inner = Area { x: area.x + left, w: area.w - left - right, ..area };
-    let (title, rest) = inner.split_top(TITLE_H + LAYERS_MARGIN, 0.0);
+    let (title, rest) = inner.split_top(TITLE_H + LAYERS_MARGIN, 4.0);
     let files_area = Area { y: rest.y, h: rest.h - LAYERS_MARGIN, ..area.inset(LAYERS_MARGIN) };
 
     let image_area = if layers::fit(files_area) {

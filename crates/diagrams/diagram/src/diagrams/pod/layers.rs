@@ -43,7 +43,7 @@ pub fn draw(painter: &mut Painter, area: Area, lane: &ContainerLane) -> Area {
     // Only a running container has a writable layer.
     let look = if lane.files.is_some() { Look::Normal } else { Look::Absent };
     painter.panel(writable, look);
-    let (name, written) = writable.inset(PADDING).split_top(NAME_H, 2.0);
+    let (name, written) = writable.padded(PADDING, GAP).split_top(NAME_H, 2.0);
     let captions = [t!("pod-label-writable-long"), t!("pod-label-writable")];
     painter.first_label((name.x, name.center_y()), name.w, &captions, T13.quiet());
 
@@ -52,7 +52,7 @@ pub fn draw(painter: &mut Painter, area: Area, lane: &ContainerLane) -> Area {
     } else {
         painter.rounded(image, PANEL_RADIUS, "fill-tray");
     }
-    let (name, shipped) = image.inset(PADDING).split_top(NAME_H, 2.0);
+    let (name, shipped) = image.padded(PADDING, GAP).split_top(NAME_H, 2.0);
     draw_image_name(painter, name, short_image(lane));
 
     if let Some(files) = &lane.files {
@@ -128,7 +128,7 @@ pub fn draw_failed_pull(painter: &mut Painter, area: Area, container: &Item) -> 
 
     let registry = strip.centered(strip.w.min(REGISTRY_W_MAX), strip.h);
     painter.panel(registry, Look::Normal);
-    let heading = Heading { glyph: "h-pull", caption: t!("pod-label-registry"), name: host };
+    let heading = Heading { glyph: "k-cloud", caption: t!("pod-label-registry"), name: host };
     painter.heading(registry.padded(PADDING, 2.0), heading);
 
     let (x, y) = (registry.center_x(), registry.y - PULL_H / 2.0 + 4.0);
