@@ -49,7 +49,7 @@ impl Absence {
 fn absent_namespace(world: &World, namespace: &str) -> Option<String> {
     let key = Key::new("", namespace);
     let state = match world.get::<Namespace>(&key) {
-        Some(found) if found.metadata.deletion_timestamp.is_some() => "deleting",
+        Some(namespace) if namespace.metadata.deletion_timestamp.is_some() => "deleting",
         None if world.memory.deleted_at("Namespace", &key).is_some() => "deleted",
         None if !namespace.is_empty() => "missing",
         _ => return None,

@@ -38,14 +38,15 @@ pub struct Audience<'a> {
 impl Losses {
     /// Notes a change to an object. Returns whether it's a loss.
     pub fn note(&mut self, at: Instant, before: &Object, after: Option<&Object>) -> bool {
-        let is_loss = match before.get::<PersistentVolume>() {
-            Some(_) => after.is_none(),
-            None => {
-                before.meta().deletion_timestamp.is_none()
-                    && after.is_none_or(|after| after.meta().deletion_timestamp.is_some())
-                    && is_irreplaceable(before)
-            }
+        // A volume's data is lost when it's gone, but a workload's Pods as soon as its deletion begins.
+        let is_loss = if before.get::<PersistentVolume>().is_some() {
+            after.is_none()
+        } else {
+            before.meta().deletion_timestamp.is_none()
+                && after.is_none_or(|after| after.meta().deletion_timestamp.is_some())
+                && is_irreplaceable(before)
         };
+
         if is_loss {
             if self.0.len() == LOSSES_MAX {
                 self.0.pop_front();
@@ -72,14 +73,14 @@ impl Losses {
         let lost = || recent.clone().map(|(object, _)| object);
         let is_shown = |namespace: &str, node: Option<&str>| {
             (audience.covers)(Extent { namespace, has_pods: true })
-                || cx.about.kind == "Node" && node == Some(&cx.about.key.name)
+                || (cx.about.kind == "Node" && node == Some(&cx.about.key.name))
         };
 
         let claims = lost().filter_map(|object| claim_of_lost_data(cx, object)).filter(|claim| {
             (audience.covers)(Extent { namespace: &claim.key.namespace, has_pods: false })
                 || (audience.hears)(claim)
         });
-        if let Some((count, first, second)) = first_two(claims.map(|it| name(&it.key))) {
+        if let Some((count, first, second)) = first_two(claims.map(|claim| name(&claim.key))) {
             return Some(marked(StatusIcon::Failed, t!("summary-lost-data", count, first, second)));
         }
 

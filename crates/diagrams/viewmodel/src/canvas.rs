@@ -25,7 +25,7 @@ pub struct Canvas {
     before: BTreeMap<Key, Option<Item>>,
     changed: VecDeque<Key>,
     /// Whether the next frame carries all pending changes.
-    whole: bool,
+    sends_all: bool,
     pulses: Vec<Pulse>,
     reset: Option<Reset>,
     grid: Option<Grid>,
@@ -44,7 +44,7 @@ impl Canvas {
             items: BTreeMap::new(),
             before: BTreeMap::new(),
             changed: VecDeque::new(),
-            whole: true,
+            sends_all: true,
             pulses: Vec::new(),
             reset: Some(Reset { focus }),
             grid: None,
@@ -76,10 +76,10 @@ impl Canvas {
             Some(old) => Some(std::mem::replace(old, item.clone())),
             None => self.items.insert(item.key.clone(), item.clone()),
         };
-        self.note(item.key, old);
+        self.mark_changed(item.key, old);
     }
 
-    /// Returns the diagram.
+    /// Returns which diagram this is.
     pub fn view(&self) -> View {
         self.view
     }
@@ -107,6 +107,7 @@ impl Canvas {
 
     /// Marks an item and its parents as the subject, in place of those that were marked before.
     pub fn mark_subject(&mut self, key: Option<Key>) {
+        // The limit guards against a cycle of parents.
         let parents = std::iter::successors(key, |key| self.items.get(key)?.parent.clone());
         let marked: Vec<Key> = parents.take(self.items.len()).collect();
 
@@ -121,11 +122,11 @@ impl Canvas {
     /// Removes an item.
     pub fn remove(&mut self, key: &str) {
         if let Some((key, old)) = self.items.remove_entry(key) {
-            self.note(key, Some(old));
+            self.mark_changed(key, Some(old));
         }
     }
 
-    fn note(&mut self, key: Key, old: Option<Item>) {
+    fn mark_changed(&mut self, key: Key, old: Option<Item>) {
         if !self.before.contains_key(&key) {
             self.before.insert(key.clone(), old);
             self.changed.push_back(key);
@@ -147,34 +148,36 @@ impl Canvas {
     }
 
     /// Makes the next frame carry all pending changes, after a jump in time.
-    pub fn turn(&mut self) {
-        self.whole = true;
+    pub fn send_all_changes(&mut self) {
+        self.sends_all = true;
     }
 
     /// Takes the operations for the next frame, up to the per-frame limit.
-    fn ops(&mut self) -> Vec<Op> {
-        let waiting = self.changed.len();
-        let whole = std::mem::take(&mut self.whole) || self.items.len() < THROTTLE_FROM;
-        let most = if whole { waiting } else { CHANGES_MAX.max(waiting / CHANGES_SHARE) };
-        let next: Vec<Key> = self.changed.drain(..most.min(waiting)).collect();
-        next.into_iter().filter_map(|key| self.op(key)).collect()
+    fn take_ops(&mut self) -> Vec<Op> {
+        let mut count = self.changed.len();
+        let sends_all = std::mem::take(&mut self.sends_all) || self.items.len() < THROTTLE_FROM;
+        if !sends_all {
+            count = count.min(CHANGES_MAX.max(count / CHANGES_SHARE));
+        }
+
+        let keys: Vec<Key> = self.changed.drain(..count).collect();
+        keys.into_iter().filter_map(|key| self.take_op(key)).collect()
     }
 
-    fn op(&mut self, key: Key) -> Option<Op> {
+    /// Returns the operation that brings the page's version of an item up to date, if it needs one.
+    fn take_op(&mut self, key: Key) -> Option<Op> {
         let old = self.before.remove(&key).flatten();
         match (old, self.items.get(&key)) {
             (None, None) => None,
             (Some(_), None) => Some(Op::Remove(key)),
             (Some(old), Some(item)) if old == *item => None,
-            (Some(mut old), Some(item)) => {
-                old.parent.clone_from(&item.parent);
-                let parent = item.parent.clone();
-                let moved = old == *item;
-                Some(if moved {
-                    Op::Move { key, parent }
+            (Some(old), Some(item)) => {
+                let moved = Item { parent: item.parent.clone(), ..old };
+                if moved == *item {
+                    Some(Op::Move { key, parent: moved.parent })
                 } else {
-                    Op::Upsert(Box::new(item.clone()))
-                })
+                    Some(Op::Upsert(Box::new(item.clone())))
+                }
             }
             (None, Some(item)) => Some(Op::Upsert(Box::new(item.clone()))),
         }
@@ -196,8 +199,8 @@ impl Canvas {
 
     /// Queues a pulse. Pulses with the same path and tone are merged and counted.
     pub fn pulse(&mut self, pulse: Pulse) {
-        let same = |p: &&mut Pulse| p.path == pulse.path && p.tone == pulse.tone;
-        if let Some(same) = self.pulses.iter_mut().find(same) {
+        let is_same = |other: &&mut Pulse| other.path == pulse.path && other.tone == pulse.tone;
+        if let Some(same) = self.pulses.iter_mut().find(is_same) {
             same.count += pulse.count;
         } else if self.pulses.len() < PULSES_MAX {
             self.pulses.push(pulse);
@@ -205,18 +208,21 @@ impl Canvas {
     }
 
     /// Discards the queued pulses.
-    pub fn still(&mut self) {
+    pub fn discard_pulses(&mut self) {
         self.pulses.clear();
     }
 
     /// Takes the changes since the last call, or returns `None` if there are none.
     pub fn take(&mut self) -> Option<ViewFrame> {
-        let mut ops = self.ops();
-        let still = ops.is_empty() && self.pulses.is_empty() && !self.choices_changed;
-        if still && self.reset.is_none() && self.grid_update.is_none() {
+        let mut ops = self.take_ops();
+        ops.extend(self.pulses.drain(..).map(Op::Pulse));
+        if ops.is_empty()
+            && !self.choices_changed
+            && self.reset.is_none()
+            && self.grid_update.is_none()
+        {
             return None;
         }
-        ops.extend(self.pulses.drain(..).map(Op::Pulse));
         Some(ViewFrame {
             view: self.view,
             reset: self.reset.take(),
@@ -312,7 +318,7 @@ mod tests {
         assert_eq!(frames.iter().sum::<usize>(), 1_000);
         assert!(frames.len() < 20 && frames.iter().all(|n| *n <= 250), "{frames:?}");
         put(&mut canvas, "c");
-        canvas.turn();
+        canvas.send_all_changes();
         assert_eq!(op_count(&mut canvas), 1_000, "a frame after a time jump is complete");
     }
     #[test]

@@ -60,37 +60,39 @@ pub fn of_pods(now: Instant, before: Option<&Pod>, after: Option<&Pod>) -> Optio
 
 /// Returns the log entry for an Event of type Warning.
 pub fn of_events(now: Instant, event: &Event) -> Option<LogLine> {
-    let of = &event.involved_object;
-    let kind = api::KINDS.iter().find(|info| info.kind == of.kind)?;
-    let key = Key::new(of.namespace.clone(), of.name.clone());
+    if event.type_ != "Warning" {
+        return None;
+    }
+
+    let object = &event.involved_object;
+    let kind = api::KINDS.iter().find(|info| info.kind == object.kind)?;
+    let key = Key::new(object.namespace.clone(), object.name.clone());
+
     // The message of a failed probe or hook quotes the command's output.
     let message = protocol::output::strip_sequences(&event.message);
-    let text = format!("{} {key}, {}: {message}", of.kind, event.reason);
-    (event.type_ == "Warning").then(|| LogLine {
-        at: micros(now),
-        text,
-        about: Some(key_of(kind, &key)),
-        warning: true,
-    })
+    let text = format!("{} {key}, {}: {message}", object.kind, event.reason);
+    Some(LogLine { at: micros(now), text, about: Some(key_of(kind, &key)), warning: true })
 }
 
 /// Returns the log entry for a change to a node, if the change is notable.
 pub fn of_nodes(now: Instant, before: Option<&Node>, after: Option<&Node>) -> Option<LogLine> {
     let node = after.or(before)?;
     let name = &node.metadata.name;
+
     let mut warning = false;
     let text = match (before, after) {
         (_, None) => t!("activity-node-removed", name),
         (None, Some(_)) => t!("activity-node-joined", name),
         (Some(old), Some(new)) => {
-            let (was, is) = (node_state(old, true), node_state(new, true));
-            if was == is {
+            let state = node_state(new, true);
+            if state == node_state(old, true) {
                 return None;
             }
-            warning = is.mark == StatusIcon::Failed;
-            t!("activity-status", kind = "Node", name, status = is.word)
+            warning = state.mark == StatusIcon::Failed;
+            t!("activity-status", kind = "Node", name, status = state.word)
         }
     };
+
     let about = Some(key_of(node.info(), &Key::of(&node.metadata)));
     Some(LogLine { at: micros(now), text, about, warning })
 }

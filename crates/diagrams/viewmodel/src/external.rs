@@ -11,8 +11,8 @@ use crate::item::{plain, state};
 pub const VISITORS: &str = protocol::EXTERNAL_CLIENT;
 
 /// Returns whether a request got a response other than an HTTP 5xx error.
-pub fn is_answered(story: &Trace) -> bool {
-    match &story.outcome {
+pub fn is_answered(trace: &Trace) -> bool {
+    match &trace.outcome {
         Outcome::Answered(Response::Http(answer)) => answer.status < 500,
         outcome => matches!(outcome, Outcome::Answered(_)),
     }
@@ -20,10 +20,10 @@ pub fn is_answered(story: &Trace) -> bool {
 
 /// Returns the pulse for a request's path through nodes and Pods, or `None` if it never reached the
 /// cluster.
-pub fn pulse(story: &Trace) -> Option<Pulse> {
+pub fn pulse(trace: &Trace) -> Option<Pulse> {
     let mut path: Vec<Key> = vec![VISITORS.into()];
-    let mut at = "";
-    for hop in &story.hops {
+    let mut current_node = "";
+    for hop in &trace.hops {
         let (node, pod) = match &hop.what {
             HopKind::Balance { node: Some(node), .. } | HopKind::Tables { node, .. } => {
                 (node, None)
@@ -31,22 +31,24 @@ pub fn pulse(story: &Trace) -> Option<Pulse> {
             HopKind::Arrive { place, .. } => (&place.node, place.pod.as_ref()),
             _ => continue,
         };
-        if !node.is_empty() && at != node.as_str() {
+
+        if !node.is_empty() && current_node != node.as_str() {
             // A request that a Pod forwards leaves through that Pod's node.
             if path.last().is_some_and(|last| last.starts_with("pod/")) {
-                path.push(format!("node/{at}"));
+                path.push(format!("node/{current_node}"));
             }
-            at = node;
+            current_node = node;
             path.push(format!("node/{node}"));
         }
         path.extend(pod.map(|(namespace, name)| format!("pod/{namespace}/{name}")));
     }
+
     (path.len() > 1).then(|| Pulse {
         path,
-        tone: if is_answered(story) { Tone::Request } else { Tone::Failed },
-        caption: t!("cluster-clients-request", outcome = story.outcome),
+        tone: if is_answered(trace) { Tone::Request } else { Tone::Failed },
+        caption: t!("cluster-clients-request", outcome = trace.outcome),
         word: String::new(),
-        took: story.latency.0.max(0) as u64,
+        took: trace.latency.0.max(0) as u64,
         count: 1,
     })
 }

@@ -18,10 +18,9 @@ const WORDS_MAX: usize = 8;
 /// Returns the objects that match every word, shortest names first. An empty query returns
 /// unhealthy objects.
 pub fn find(world: &World, text: &str, now: Instant) -> Found {
-    let is_label = |word: &&str| word.contains('=');
     let terms = text.split_whitespace().take(WORDS_MAX);
     let labels: Vec<(&str, &str)> = terms.clone().filter_map(|word| word.split_once('=')).collect();
-    let words = terms.filter(|word| !is_label(word)).flat_map(|word| word.split(['/', '…']));
+    let words = terms.filter(|word| !word.contains('=')).flat_map(|word| word.split(['/', '…']));
     let words: Vec<String> = words.take(WORDS_MAX).map(str::to_ascii_lowercase).collect();
 
     let is_match = |(key, object): &(&Key, &Object)| {
@@ -39,10 +38,12 @@ pub fn find(world: &World, text: &str, now: Instant) -> Found {
     let mut best: Vec<(&Key, &Object)> = Vec::new();
     let mut count = 0;
     let mut by_kind: BTreeMap<&'static KindInfo, u32> = BTreeMap::new();
-    for found in world.kinds().flat_map(|kind| world.all_of(kind)).filter(is_match) {
+    for (key, object) in world.kinds().flat_map(|kind| world.all_of(kind)).filter(is_match) {
         count += 1;
-        *by_kind.entry(found.1.info()).or_default() += 1;
-        best.insert(best.partition_point(|(key, _)| key.name.len() <= found.0.name.len()), found);
+        *by_kind.entry(object.info()).or_default() += 1;
+
+        let rank = best.partition_point(|(other, _)| other.name.len() <= key.name.len());
+        best.insert(rank, (key, object));
         best.truncate(HITS_MAX);
     }
 
@@ -63,9 +64,8 @@ pub fn find(world: &World, text: &str, now: Instant) -> Found {
 
 /// Converts a search to the table of its matches of one kind.
 fn listing(kind: &KindInfo, labels: &[(&str, &str)], words: &[String]) -> Listing {
-    let requirement = |(name, value): &(&str, &str)| match value.is_empty() {
-        true => name.to_string(),
-        false => format!("{name}={value}"),
+    let requirement = |(name, value): &(&str, &str)| {
+        if value.is_empty() { name.to_string() } else { format!("{name}={value}") }
     };
     let is_kind =
         |word: &&str| [kind.singular, kind.plural].contains(word) || kind.short.contains(word);

@@ -44,9 +44,10 @@ pub fn replicas_slider(target: Target<'_>, replicas: usize, settled: usize) -> H
 /// Returns the handle that cordons a node, or uncordons it.
 pub fn cordon(node: &Node) -> Handle {
     let name = &node.metadata.name;
-    let (verb, label) = match node.spec.unschedulable {
-        true => ("uncordon", t!("handle-uncordon", name)),
-        false => ("cordon", t!("handle-cordon", name)),
+    let (verb, label) = if node.spec.unschedulable {
+        ("uncordon", t!("handle-uncordon", name))
+    } else {
+        ("cordon", t!("handle-cordon", name))
     };
     Handle::new(HandleKind::Cordon, label, "", &[verb, name])
 }
@@ -93,7 +94,9 @@ impl Target<'_> {
     pub fn add_label(self, key: &str, value: &str, current: Option<&str>) -> Handle {
         let pair = format!("{key}={value}");
         let mut words = vec!["label", self.resource, &self.key.name, &pair];
-        words.extend(current.map(|_| "--overwrite"));
+        if current.is_some() {
+            words.push("--overwrite");
+        }
 
         let label = t!("handle-add-label", label = pair, name = self.key.name);
         self.handle(HandleKind::AddLabel, label, &words).on(key)

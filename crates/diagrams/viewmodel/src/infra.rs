@@ -57,6 +57,13 @@ impl Default for Machine {
     }
 }
 
+impl Machine {
+    /// Returns whether the kubelet runs and can reach the API server.
+    pub(crate) fn has_connected_kubelet(&self) -> bool {
+        self.powered && self.joined && self.kubelet
+    }
+}
+
 impl Infra {
     /// Returns the state of a node.
     pub fn machine(&self, name: &str) -> Machine {

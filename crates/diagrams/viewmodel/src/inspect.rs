@@ -9,7 +9,6 @@ mod why;
 
 use api::Object;
 use api::core::v1::{Event, Node, Pod};
-use api::json::Json;
 use api::object::{Key as ObjectKey, KindInfo};
 use api::selector::Selector;
 use api::wire::Trigger;
@@ -178,10 +177,7 @@ pub fn inspect_with(
         managed,
         events: events(source.events(&object)),
         causes: causes::of(&object, source),
-        verdicts: pod
-            .filter(|pod| pod.spec.node_name.is_empty())
-            .map(|pod| verdicts(&object, pod, source))
-            .unwrap_or_default(),
+        verdicts: pod.map(|pod| scheduler_rejections(&object, pod, source)).unwrap_or_default(),
         logs: pod.map(|pod| logs(pod, source)).unwrap_or_default(),
         actions: actions::of(&object, &key, source),
         ..empty(&key, kind_of(info), pod.map_or_else(|| object_key.name.to_string(), short_name))
@@ -275,39 +271,37 @@ pub(crate) fn state_of(
 
 /// Returns the object as `kubectl get -o yaml` prints it, and its `managedFields` separately.
 fn yaml(object: &Object) -> (String, String) {
-    let mut managed = String::new();
     let mut json = object.to_json();
-    if let Json::Object(fields) = &mut json
-        && let Some((_, Json::Object(meta))) =
-            fields.iter_mut().find(|(name, _)| name == "metadata")
-        && let Some(at) = meta.iter().position(|(name, _)| name == "managedFields")
-    {
-        managed = manifest::to_yaml(&meta.remove(at).1);
-    }
-    (manifest::to_yaml(&json), managed)
+    let managed = json.get_mut("metadata").and_then(|metadata| metadata.remove("managedFields"));
+    (manifest::to_yaml(&json), managed.as_ref().map(manifest::to_yaml).unwrap_or_default())
 }
 
 fn events(mut events: Vec<Event>) -> Vec<EventRow> {
     base::sort::by(&mut events, |a, b| {
-        seen(b).cmp(&seen(a)).then_with(|| b.metadata.name.cmp(&a.metadata.name))
+        last_seen(b).cmp(&last_seen(a)).then_with(|| b.metadata.name.cmp(&a.metadata.name))
     });
     let row = |event: &Event| EventRow {
         warning: event.type_ == "Warning",
         reason: event.reason.to_string(),
-        at: micros(seen(event)),
-        from: if event.source.component.is_empty() {
-            event.reporting_component.to_string()
-        } else {
-            event.source.component.to_string()
-        },
+        at: micros(last_seen(event)),
+        from: reporter(event).to_string(),
         message: event.message.to_string(),
         count: event.series.as_ref().map_or(event.count, |series| series.count).max(1) as u32,
     };
     events.iter().take(EVENTS_MAX).map(row).collect()
 }
 
+/// Returns the component that reported an Event, in the older field or the newer.
+fn reporter(event: &Event) -> &str {
+    if event.source.component.is_empty() {
+        &event.reporting_component
+    } else {
+        &event.source.component
+    }
+}
+
 /// Returns the time of an Event's last occurrence.
-fn seen(event: &Event) -> Instant {
+fn last_seen(event: &Event) -> Instant {
     let seconds = event.last_timestamp.or(event.first_timestamp).map(|time| time.instant());
     let micros = event.event_time.map(|time| time.instant());
     seconds.or(micros).unwrap_or(Instant::START)
@@ -315,7 +309,11 @@ fn seen(event: &Event) -> Instant {
 
 /// Returns the scheduler's reasons for an unscheduled Pod: per node if still available, otherwise
 /// with the number of nodes.
-fn verdicts(object: &Object, pod: &Pod, source: &dyn Source) -> Vec<Verdict> {
+fn scheduler_rejections(object: &Object, pod: &Pod, source: &dyn Source) -> Vec<Verdict> {
+    if !pod.spec.node_name.is_empty() {
+        return Vec::new();
+    }
+
     let per_node = source.verdicts(&ObjectKey::of(&pod.metadata));
     if !per_node.is_empty() {
         return per_node;

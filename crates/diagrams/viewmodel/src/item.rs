@@ -128,8 +128,15 @@ pub fn plain(key: &str, kind: Kind, label: &str) -> Item {
 /// Returns a volume's name without most of the UID that a provisioner gave it: `pvc-81d2…`.
 fn volume_label(name: &str) -> String {
     const UID_LEN: usize = 36;
-    let uid = name.strip_prefix("pvc-").filter(|uid| uid.len() == UID_LEN);
-    uid.and_then(|uid| uid.get(..4)).map_or_else(|| name.into(), |start| format!("pvc-{start}…"))
+    const SHOWN_LEN: usize = 4;
+
+    if let Some(uid) = name.strip_prefix("pvc-")
+        && uid.len() == UID_LEN
+        && let Some(start) = uid.get(..SHOWN_LEN)
+    {
+        return format!("pvc-{start}…");
+    }
+    name.into()
 }
 
 /// Creates the basic item for an API object.
@@ -156,7 +163,8 @@ pub fn of_pod(pod: &Pod) -> Item {
     if !pod.status.pod_ip.is_empty() {
         facts.push(fact("IP", pod.status.pod_ip.as_str()));
     }
-    let restarts: i32 = pod.status.container_statuses.iter().map(|c| c.restart_count).sum();
+    let restarts: i32 =
+        pod.status.container_statuses.iter().map(|status| status.restart_count).sum();
     if restarts > 0 {
         facts.push(fact(t!("object-status-restarts-label"), restarts.to_string()));
     }
@@ -221,7 +229,10 @@ fn name_before_hash(pod: &Pod) -> Option<&str> {
     let owner = pod.metadata.controller();
     // A Pod that its ReplicaSet has released still has the prefix that it was named from.
     let prefix = owner.map_or(meta.generate_name.trim_end_matches('-'), |owner| &owner.name);
-    let (workload, last) = prefix.rsplit_once('-').filter(|_| meta.name.starts_with(prefix))?;
+    if !meta.name.starts_with(prefix) {
+        return None;
+    }
+    let (workload, last) = prefix.rsplit_once('-')?;
 
     let is_hash = meta.labels.get("pod-template-hash").is_some_and(|hash| hash == last);
     let is_timestamp = owner.is_some_and(|owner| owner.kind == "Job")

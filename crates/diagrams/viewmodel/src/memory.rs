@@ -4,7 +4,7 @@
 
 use std::collections::VecDeque;
 
-use api::core::v1::{ConfigMap, ContainerStatus, PersistentVolume, Pod, Secret};
+use api::core::v1::{ConfigMap, ContainerStatus, PersistentVolume, Pod, Secret, Service};
 use api::object::Key;
 use api::{Object, time::Time};
 use base::{BTreeMap, Duration, Instant, Str};
@@ -93,8 +93,11 @@ pub fn preview(value: &str) -> String {
 /// The recorded history, shared by all diagrams.
 #[derive(Clone, Debug, Default)]
 pub struct Memory {
-    runs: BTreeMap<Key, BTreeMap<Str, ContainerHistory>>,
-    order: VecDeque<Key>,
+    /// The history of each Pod's containers, by their names.
+    pods: BTreeMap<Key, BTreeMap<Str, ContainerHistory>>,
+    /// The keys of `pods`, in the order in which they were added.
+    pod_order: VecDeque<Key>,
+    /// The changes to each key of a ConfigMap or Secret, by the object's kind and key.
     changed: BTreeMap<(&'static str, Key), BTreeMap<Str, VecDeque<Change>>>,
     hpa_samples: BTreeMap<Key, VecDeque<Point>>,
     /// Recent replica changes, as the revision and the previous replica count.
@@ -126,24 +129,26 @@ impl Memory {
     /// Records history from a changed object.
     pub fn note(&mut self, now: Instant, key: &Key, before: Option<&Object>, after: &Object) {
         if let Some(pod) = after.get::<Pod>() {
-            self.pod(key, pod);
-        } else if let (Some(previous), Some(current)) = (before.and_then(replicas), replicas(after))
-        {
+            return self.note_runs(key, pod);
+        }
+        let Some(before) = before else { return };
+
+        if let (Some(previous), Some(current)) = (replicas(before), replicas(after)) {
             if previous != current {
-                if self.scaled.len() == SCALED_MAX {
-                    self.scaled.pop_front();
-                }
-                self.scaled.push_back((after.meta().resource_version.clone(), previous));
+                self.note_scaling(after, previous);
             }
-        } else if let (Some(old), Some(new)) =
-            (before.and_then(|object| object.get::<ConfigMap>()), after.get::<ConfigMap>())
-        {
+        } else if let (Some(old), Some(new)) = (before.get(), after.get::<ConfigMap>()) {
             self.note_config_map(now, key, old, new);
-        } else if let (Some(old), Some(new)) =
-            (before.and_then(|object| object.get::<Secret>()), after.get::<Secret>())
-        {
+        } else if let (Some(old), Some(new)) = (before.get(), after.get::<Secret>()) {
             self.note_secret(now, key, old, new);
         }
+    }
+
+    fn note_scaling(&mut self, workload: &Object, previous_replicas: usize) {
+        if self.scaled.len() == SCALED_MAX {
+            self.scaled.pop_front();
+        }
+        self.scaled.push_back((workload.meta().resource_version.clone(), previous_replicas));
     }
 
     /// Records the changed keys of a ConfigMap, with their old values if those have one line.
@@ -171,18 +176,17 @@ impl Memory {
     /// Records a deletion, if workloads can refer to objects of this kind.
     pub fn note_deleted(&mut self, now: Instant, key: &Key, object: &Object) {
         let kind = object.info().kind;
-        if kind == "Pod" {
-            self.deleted_pods.truncate(DELETED_MAX - 1);
-            self.deleted_pods.push_front((object.clone(), now));
+        let objects = match kind {
+            "Pod" => Some(&mut self.deleted_pods),
+            "Service" => Some(&mut self.deleted_services),
+            "PersistentVolume" => Some(&mut self.deleted_volumes),
+            _ => None,
+        };
+        if let Some(objects) = objects {
+            objects.truncate(DELETED_MAX - 1);
+            objects.push_front((object.clone(), now));
         }
-        if kind == "Service" {
-            self.deleted_services.truncate(DELETED_MAX - 1);
-            self.deleted_services.push_front((object.clone(), now));
-        }
-        if kind == "PersistentVolume" {
-            self.deleted_volumes.truncate(DELETED_MAX - 1);
-            self.deleted_volumes.push_front((object.clone(), now));
-        }
+
         if matches!(kind, "Service" | "ConfigMap" | "Secret" | "Namespace") {
             self.deleted.truncate(DELETED_MAX - 1);
             self.deleted.push_front((kind, key.clone(), now));
@@ -195,7 +199,7 @@ impl Memory {
     }
 
     /// Returns the recently deleted Services with their deletion times, newest first.
-    pub fn deleted_services(&self) -> impl Iterator<Item = (&api::core::v1::Service, Instant)> {
+    pub fn deleted_services(&self) -> impl Iterator<Item = (&Service, Instant)> {
         self.deleted_services.iter().filter_map(|(object, at)| Some((object.get()?, *at)))
     }
 
@@ -225,7 +229,7 @@ impl Memory {
     /// it, newest first.
     pub fn before_relabeling(&self, pod: &Pod) -> impl Iterator<Item = (&Pod, &Relabeling)> {
         let uid = pod.metadata.uid.clone();
-        let changes = self.relabelings.iter().filter(move |it| it.before.meta().uid == uid);
+        let changes = self.relabelings.iter().filter(move |change| change.before.meta().uid == uid);
         changes.filter_map(|change| Some((change.before.get()?, change)))
     }
 
@@ -235,20 +239,25 @@ impl Memory {
         past.answers.entry(result.probe).or_default().add(at, result);
     }
 
-    fn pod(&mut self, key: &Key, pod: &Pod) {
-        if !pod.statuses().any(|c| c.restart_count > 0 || c.state.terminated.is_some()) {
+    /// Records the finished runs that a Pod's status shows, and the back-off after the last.
+    fn note_runs(&mut self, key: &Key, pod: &Pod) {
+        if !pod
+            .statuses()
+            .any(|status| status.restart_count > 0 || status.state.terminated.is_some())
+        {
             return;
         }
+
         let containers = self.containers(key);
         for status in pod.statuses() {
             let runs = &mut containers.entry(status.name.clone()).or_default().runs;
-            for run in ended(status) {
+            for run in finished_runs(status) {
                 if runs.back().is_none_or(|last| last.from < run.from) {
                     runs.push_back(run);
                 }
             }
-            if let (Some(last), Some(waits)) = (runs.back_mut(), &status.state.waiting) {
-                last.back_off = last.back_off.or_else(|| messages::back_off(&waits.message));
+            if let (Some(last), Some(waiting)) = (runs.back_mut(), &status.state.waiting) {
+                last.back_off = last.back_off.or_else(|| messages::back_off(&waiting.message));
             }
             let excess = runs.len().saturating_sub(RUNS_MAX);
             runs.drain(..excess);
@@ -257,15 +266,15 @@ impl Memory {
 
     /// Returns the history of a Pod's containers, evicting the oldest Pod if the limit is reached.
     fn containers(&mut self, key: &Key) -> &mut BTreeMap<Str, ContainerHistory> {
-        if !self.runs.contains_key(key) {
-            if self.order.len() == PODS_MAX
-                && let Some(oldest) = self.order.pop_front()
+        if !self.pods.contains_key(key) {
+            if self.pod_order.len() == PODS_MAX
+                && let Some(oldest) = self.pod_order.pop_front()
             {
-                self.runs.remove(&oldest);
+                self.pods.remove(&oldest);
             }
-            self.order.push_back(key.clone());
+            self.pod_order.push_back(key.clone());
         }
-        self.runs.entry(key.clone()).or_default()
+        self.pods.entry(key.clone()).or_default()
     }
 
     fn record_change(&mut self, object: (&'static str, Key), name: &Str, change: Change) {
@@ -291,12 +300,15 @@ impl Memory {
         }
 
         if self.hpa_samples.len() == SCALERS_MAX && !self.hpa_samples.contains_key(key) {
-            let quiet =
-                self.hpa_samples.iter().min_by_key(|(_, samples)| samples.back().map(|p| p.at));
+            let quiet = self
+                .hpa_samples
+                .iter()
+                .min_by_key(|(_, samples)| samples.back().map(|point| point.at));
             if let Some(quiet) = quiet.map(|(key, _)| key.clone()) {
                 self.hpa_samples.remove(&quiet);
             }
         }
+
         let samples = self.hpa_samples.entry(key.clone()).or_default();
         // The objects of a first list arrive kind by kind, so an HPA may come before its Pods.
         samples.pop_back_if(|last| last.at == now);
@@ -314,19 +326,24 @@ impl Memory {
 
     /// Discards everything recorded after `now`.
     pub fn until(mut self, now: Instant) -> Memory {
-        for past in self.runs.values_mut().flat_map(|all| all.values_mut()) {
+        for past in self.pods.values_mut().flat_map(|all| all.values_mut()) {
             past.runs.retain(|run| run.to <= now);
-            past.answers.values_mut().for_each(|answers| answers.until(now));
+            for answers in past.answers.values_mut() {
+                answers.until(now);
+            }
         }
         for changes in self.changed.values_mut().flat_map(|all| all.values_mut()) {
             changes.retain(|change| change.at <= now);
         }
+
         self.deleted.retain(|(.., at)| *at <= now);
         self.deleted_services.retain(|(_, at)| *at <= now);
         self.deleted_pods.retain(|(_, at)| *at <= now);
         self.deleted_volumes.retain(|(_, at)| *at <= now);
         self.relabelings.retain(|change| change.at <= now);
-        self.hpa_samples.values_mut().for_each(|samples| samples.retain(|point| point.at <= now));
+        for samples in self.hpa_samples.values_mut() {
+            samples.retain(|point| point.at <= now);
+        }
         self
     }
 
@@ -342,7 +359,7 @@ impl Memory {
     }
 
     fn past(&self, pod: &Key, container: &str) -> Option<&ContainerHistory> {
-        self.runs.get(pod)?.get(container)
+        self.pods.get(pod)?.get(container)
     }
 
     /// Returns the last change to a key of a ConfigMap or Secret.
@@ -357,7 +374,7 @@ impl Memory {
 }
 
 /// Returns the finished runs in a container status, oldest first.
-fn ended(status: &ContainerStatus) -> impl Iterator<Item = Run> {
+fn finished_runs(status: &ContainerStatus) -> impl Iterator<Item = Run> {
     let at = |time: Option<Time>| time.map(Time::instant);
     let states = [&status.last_state, &status.state].into_iter();
     states.filter_map(|state| state.terminated.as_ref()).filter_map(move |ended| {

@@ -21,8 +21,8 @@ use crate::world::World;
 use starts::Starts;
 
 /// The maximum number of recorded terminations, and of successful and failed requests each.
-const LEFT_MAX: usize = 200;
-const ASKED_MAX: usize = 16_384;
+const TERMINATIONS_MAX: usize = 200;
+const REQUESTS_MAX: usize = 16_384;
 /// The maximum number of recorded pairs of a client node and a Service.
 const CLIENTS_MAX: usize = 1_024;
 /// The maximum number of terminations for which iptables rules are polled at once.
@@ -30,9 +30,14 @@ const FOLLOWED_MAX: usize = 16;
 /// How long records are retained.
 pub const KEPT: Duration = Duration::secs(120);
 /// How long after a Pod's deletion the nodes' rules are polled.
-const WATCHED: Duration = Duration::secs(60);
+const POLLED_FOR: Duration = Duration::secs(60);
 /// The maximum number of client nodes whose rules are polled per Pod.
 const NODES_MAX: usize = 3;
+
+/// A node counts as a client of a terminating Pod if it sent requests this long before or after the
+/// deletion.
+const CLIENT_BEFORE: Duration = Duration::secs(1);
+const CLIENT_AFTER: Duration = Duration::secs(9);
 
 /// A Pod termination step that no API object reflects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,7 +102,7 @@ pub struct PodLifecycles {
     pub stretch: Option<Range<Instant>>,
     /// Recent Pod startups.
     pub starts: Starts,
-    left: VecDeque<Termination>,
+    terminations: VecDeque<Termination>,
     /// Successful and failed requests are stored separately, so that successes never evict
     /// failures.
     answered: VecDeque<Asked>,
@@ -110,7 +115,7 @@ impl PodLifecycles {
     /// Discards everything that began after `now`.
     pub fn until(mut self, now: Instant) -> PodLifecycles {
         self.starts.until(now);
-        self.left.retain(|left| left.deleted.0 <= now);
+        self.terminations.retain(|termination| termination.deleted.0 <= now);
         for all in [&mut self.answered, &mut self.lost] {
             all.retain(|asked| asked.at <= now);
         }
@@ -126,34 +131,35 @@ impl PodLifecycles {
         after: Option<&Object>,
     ) {
         self.starts.note(at, revision, before, after);
-        self.starts.thin(at, self.stretch.as_ref().map_or(at - KEPT, |stretch| stretch.start));
-        let pod = |object: Option<&Object>| object.and_then(|object| object.get::<Pod>()).cloned();
-        if let Some(old) = pod(before) {
-            let new = pod(after);
-            let leaves = |pod: &Pod| pod.metadata.deletion_timestamp.is_some();
-            if old.status.phase == "Running" && !leaves(&old) && new.as_ref().is_none_or(leaves) {
-                self.leaves(at, revision, old);
-            }
+        self.starts.evict(at, self.stretch.as_ref().map_or(at - KEPT, |stretch| stretch.start));
+
+        let is_deleted = |pod: &Pod| pod.metadata.deletion_timestamp.is_some();
+        if let Some(old) = before.and_then(Object::get::<Pod>)
+            && old.status.phase == "Running"
+            && !is_deleted(old)
+            && after.and_then(Object::get::<Pod>).is_none_or(is_deleted)
+        {
+            self.begin_termination(at, revision, old.clone());
         }
-        let slice = |object: Option<&Object>| {
-            object.and_then(|object| object.get::<EndpointSlice>()).cloned()
-        };
-        if let Some(old) = slice(before) {
-            let new = slice(after);
-            for left in self.left.iter_mut().filter(|left| left.off.is_none()) {
-                let Some(ip) = left.ip.map(|ip| ip.to_string()) else { continue };
-                if is_ready(&old, &ip) && !new.as_ref().is_some_and(|new| is_ready(new, &ip)) {
-                    left.off = Some((at, revision));
+
+        if let Some(old) = before.and_then(Object::get::<EndpointSlice>) {
+            let new = after.and_then(Object::get::<EndpointSlice>);
+            for termination in
+                self.terminations.iter_mut().filter(|termination| termination.off.is_none())
+            {
+                let Some(ip) = termination.ip.map(|ip| ip.to_string()) else { continue };
+                if is_ready(old, &ip) && !new.is_some_and(|new| is_ready(new, &ip)) {
+                    termination.off = Some((at, revision));
                 }
             }
         }
     }
 
-    fn leaves(&mut self, at: Instant, revision: i64, pod: Pod) {
-        if self.left.len() == LEFT_MAX {
-            self.left.pop_front();
+    fn begin_termination(&mut self, at: Instant, revision: i64, pod: Pod) {
+        if self.terminations.len() == TERMINATIONS_MAX {
+            self.terminations.pop_front();
         }
-        self.left.push_back(Termination {
+        self.terminations.push_back(Termination {
             key: Key::of(&pod.metadata),
             ip: pod.status.pod_ip.parse().ok(),
             pod,
@@ -167,40 +173,55 @@ impl PodLifecycles {
     }
 
     /// Records a termination step reported by the container runtime.
-    pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
-        let Some(left) = self.left.iter_mut().rev().find(|left| left.key == *pod) else { return };
+    pub fn note_event(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
+        let Some(termination) =
+            self.terminations.iter_mut().rev().find(|termination| termination.key == *pod)
+        else {
+            return;
+        };
         let step = match what {
-            LifecycleEvent::Asked => &mut left.asked,
-            LifecycleEvent::Closed => &mut left.closed,
-            LifecycleEvent::Gone => &mut left.gone,
+            LifecycleEvent::Asked => &mut termination.asked,
+            LifecycleEvent::Closed => &mut termination.closed,
+            LifecycleEvent::Gone => &mut termination.gone,
         };
         step.get_or_insert(at);
     }
 
     /// Records a request from a Pod on `node` to a Service.
-    pub fn ask(&mut self, at: Instant, node: Str, service: Key, story: &Trace, answered: bool) {
-        let to = story.hops.iter().rev().find_map(|hop| match &hop.what {
+    pub fn note_request(
+        &mut self,
+        at: Instant,
+        node: Str,
+        service: Key,
+        trace: &Trace,
+        answered: bool,
+    ) {
+        let to = trace.hops.iter().rev().find_map(|hop| match &hop.what {
             HopKind::Tables { passage, .. } if passage.translated => Some(passage.destination.ip()),
             _ => None,
         });
-        let seen = (node, service.clone());
-        if self.clients.len() < CLIENTS_MAX || self.clients.contains_key(&seen) {
-            self.clients.entry(seen).or_insert((at, at)).1 = at;
+
+        let client = (node, service.clone());
+        if self.clients.len() < CLIENTS_MAX || self.clients.contains_key(&client) {
+            let (_, last) = self.clients.entry(client).or_insert((at, at));
+            *last = at;
         }
+
         let all = if answered { &mut self.answered } else { &mut self.lost };
-        if all.len() == ASKED_MAX {
+        if all.len() == REQUESTS_MAX {
             all.pop_front();
         }
         all.push_back(Asked { at, service, to, answered });
     }
 
     /// Polls whether client nodes still route to terminating Pods, and drops expired records.
-    pub fn follow(&mut self, now: Instant, world: &World, facts: &dyn Facts) {
+    pub fn poll(&mut self, now: Instant, world: &World, facts: &dyn Facts) {
         // Records in the selected time range never expire.
         let first = self.stretch.as_ref().map_or(now, |stretch| stretch.start);
         let is_expired = |at: Instant| now.since(at) > KEPT && at < first;
-        while self.left.front().is_some_and(|left| is_expired(left.deleted.0)) {
-            self.left.pop_front();
+        while self.terminations.front().is_some_and(|termination| is_expired(termination.deleted.0))
+        {
+            self.terminations.pop_front();
         }
         for requests in [&mut self.answered, &mut self.lost] {
             while requests.front().is_some_and(|asked| is_expired(asked.at)) {
@@ -213,18 +234,20 @@ impl PodLifecycles {
             return;
         }
 
-        let is_recent =
-            |left: &&mut Termination| now.since(left.deleted.0) < WATCHED && left.off.is_some();
-        for left in self.left.iter_mut().rev().filter(is_recent).take(FOLLOWED_MAX) {
-            let Some(ip) = left.ip else { continue };
-            let wanted: Vec<(Str, Key)> = near(&self.clients, left).cloned().collect();
-            for (node, service) in wanted {
-                let to = world.get::<Service>(&service).and_then(address);
-                if let Some(to) = to.filter(|_| !left.known.contains_key(&node))
-                    && let Some(at) =
-                        facts.endpoint_removed_at(&node, to, ip).filter(|at| *at <= now)
+        let is_recent = |termination: &&mut Termination| {
+            now.since(termination.deleted.0) < POLLED_FOR && termination.off.is_some()
+        };
+        for termination in self.terminations.iter_mut().rev().filter(is_recent).take(FOLLOWED_MAX) {
+            let Some(ip) = termination.ip else { continue };
+            let clients: Vec<(Str, Key)> =
+                clients_of(&self.clients, termination).cloned().collect();
+            for (node, service) in clients {
+                if !termination.known.contains_key(&node)
+                    && let Some(to) = world.get::<Service>(&service).and_then(address)
+                    && let Some(at) = facts.endpoint_removed_at(&node, to, ip)
+                    && at <= now
                 {
-                    left.known.insert(node, at);
+                    termination.known.insert(node, at);
                 }
             }
         }
@@ -232,7 +255,7 @@ impl PodLifecycles {
 
     /// Returns the terminations of Pods that were running, oldest first.
     pub fn left(&self) -> impl Iterator<Item = &Termination> {
-        self.left.iter()
+        self.terminations.iter()
     }
 
     /// Returns the successful requests, then the failed ones, each oldest first.
@@ -246,21 +269,22 @@ impl PodLifecycles {
     }
 
     /// Returns the nodes whose Pods sent requests to a Service around the time of a termination.
-    pub fn nodes(&self, service: &Key, left: &Termination) -> Vec<Str> {
-        let all = near(&self.clients, left).filter(|(_, asked)| asked == service);
+    pub fn nodes(&self, service: &Key, termination: &Termination) -> Vec<Str> {
+        let all = clients_of(&self.clients, termination).filter(|(_, asked)| asked == service);
         all.map(|(node, _)| node.clone()).collect()
     }
 }
 
 /// Returns the node and Service pairs in the Pod's namespace that had requests around the time of
 /// its termination.
-fn near<'a>(
+fn clients_of<'a>(
     clients: &'a BTreeMap<(Str, Key), (Instant, Instant)>,
-    left: &'a Termination,
+    termination: &'a Termination,
 ) -> impl Iterator<Item = &'a (Str, Key)> {
-    let (from, to) = (left.deleted.0 - Duration::secs(1), left.deleted.0 + Duration::secs(9));
+    let from = termination.deleted.0 - CLIENT_BEFORE;
+    let to = termination.deleted.0 + CLIENT_AFTER;
     let asked = clients.iter().filter(move |((_, service), (first, last))| {
-        service.namespace == left.key.namespace && *last >= from && *first <= to
+        service.namespace == termination.key.namespace && *last >= from && *first <= to
     });
     asked.map(|(client, _)| client).take(NODES_MAX)
 }
@@ -271,10 +295,9 @@ pub fn picks(service: &Service, pod: &Pod) -> bool {
 }
 
 fn is_ready(slice: &EndpointSlice, ip: &str) -> bool {
-    slice
-        .endpoints
-        .iter()
-        .any(|end| end.is_ready() && end.addresses.iter().any(|address| address == ip))
+    slice.endpoints.iter().any(|endpoint| {
+        endpoint.is_ready() && endpoint.addresses.iter().any(|address| address == ip)
+    })
 }
 
 /// Returns a Service's cluster IP and first port.

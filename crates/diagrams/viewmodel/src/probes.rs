@@ -7,6 +7,9 @@ use base::{Duration, Instant, Str};
 /// The maximum number of streaks recorded per probe.
 const ROWS_MAX: usize = 16;
 
+/// An interval belongs to a streak if it differs from the streak's by at most one in this many parts.
+const JITTER_PARTS: i64 = 4;
+
 /// The type of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Probe {
@@ -46,7 +49,7 @@ pub struct Row {
     /// The interval between results, or 0 if there is only one.
     every: Duration,
     /// Whether the streak continues with unreported results.
-    lasts: bool,
+    is_ongoing: bool,
 }
 
 impl Row {
@@ -64,15 +67,15 @@ impl Row {
     /// Returns the times of the first and last result up to `until`, and the interval (0 for a
     /// single result).
     pub fn span(&self, until: Instant) -> (Instant, Instant, Duration) {
-        let last = if self.lasts { until } else { self.last.min(until) };
+        let last = if self.is_ongoing { until } else { self.last.min(until) };
         (self.first, last, self.every)
     }
 
     /// Ends an ongoing streak before `at`.
-    fn ends(&mut self, at: Instant) {
-        if self.lasts {
+    fn end_before(&mut self, at: Instant) {
+        if self.is_ongoing {
             self.last = self.times(at).take_while(|tick| *tick < at).last().unwrap_or(self.first);
-            self.lasts = false;
+            self.is_ongoing = false;
         }
     }
 }
@@ -85,17 +88,21 @@ impl Answers {
     /// Adds a result.
     pub fn add(&mut self, at: Instant, result: &Probed) {
         if let Some(row) = self.0.back_mut() {
-            row.ends(at);
+            row.end_before(at);
             let gap = at.since(row.last);
             let every = result.every.unwrap_or(gap);
-            let near = |other: Duration| (gap.0 - other.0).abs() <= other.0 / 4;
-            let evenly = near(every) && (row.every == Duration::ZERO || near(row.every));
-            if row.good == result.good && !row.fatal && evenly {
-                (row.every, row.last, row.fatal) = (every, at, result.fatal);
-                row.lasts = result.every.is_some();
+            let is_near = |other: Duration| (gap.0 - other.0).abs() <= other.0 / JITTER_PARTS;
+            let is_regular = is_near(every) && (row.every == Duration::ZERO || is_near(row.every));
+
+            if row.good == result.good && !row.fatal && is_regular {
+                row.every = every;
+                row.last = at;
+                row.fatal = result.fatal;
+                row.is_ongoing = result.every.is_some();
                 return;
             }
         }
+
         if self.0.len() == ROWS_MAX {
             self.0.pop_front();
         }
@@ -105,7 +112,7 @@ impl Answers {
             first: at,
             last: at,
             every: result.every.unwrap_or(Duration::ZERO),
-            lasts: result.every.is_some(),
+            is_ongoing: result.every.is_some(),
         });
     }
 

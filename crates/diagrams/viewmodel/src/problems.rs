@@ -43,6 +43,9 @@ const EXPLANATION_LASTS: Duration = Duration::secs(5);
 const VISITS_PER_MS: f64 = 25.0;
 /// The number of visits that the explanations of one scan may cost.
 const EXPLANATION_VISITS_MAX: usize = 30_000;
+/// The estimated cost of an explanation: a fixed part, and one for each Pod in its namespace.
+const EXPLANATION_VISITS: usize = 50;
+const VISITS_PER_POD: usize = 2;
 /// The cost of one card or edge of the call graph, in visits.
 const GRAPH_VISITS: usize = 4;
 
@@ -91,18 +94,20 @@ impl Problems {
 
         let object = world.object(changed.kind, &changed.key);
         if changed.kind == "Pod" {
-            match object.and_then(|object| object.get::<Pod>()).is_some_and(is_suspect) {
-                true => self.watchlist.pods.insert(changed.key.clone()),
-                false => self.watchlist.pods.remove(&changed.key),
-            };
+            if object.and_then(Object::get::<Pod>).is_some_and(is_suspect) {
+                self.watchlist.pods.insert(changed.key.clone());
+            } else {
+                self.watchlist.pods.remove(&changed.key);
+            }
             return;
         }
 
         let subject = Subject { kind: changed.kind, key: changed.key.clone() };
-        match object.is_some_and(|object| object.meta().deletion_timestamp.is_some()) {
-            true => self.deleting.insert(subject),
-            false => self.deleting.remove(&subject),
-        };
+        if object.is_some_and(|object| object.meta().deletion_timestamp.is_some()) {
+            self.deleting.insert(subject);
+        } else {
+            self.deleting.remove(&subject);
+        }
     }
 
     /// Requests a scan with new explanations, after a fault, a jump in time or a change of language.
@@ -130,7 +135,9 @@ impl Problems {
 
     /// Requests a scan, unless the last one was at `now`.
     pub fn outdate_before(&mut self, now: Instant) {
-        self.is_current &= self.scanned == now;
+        if self.scanned != now {
+            self.is_current = false;
+        }
     }
 
     /// Returns the list of the last scan.
@@ -163,9 +170,9 @@ impl Problems {
         self.scanned = cx.now;
 
         let Report { mut problems, unsettled, blocked_drains, mut visits } = self.scan(cx);
-        let mut found = None;
+        let mut count_with_withheld = None;
         if !self.withheld.is_empty() {
-            found = Some(Group::all(&problems).len() as u32);
+            count_with_withheld = Some(Group::all(&problems).len() as u32);
             problems.retain(|problem| !self.withholds(cx, problem));
         }
 
@@ -195,7 +202,7 @@ impl Problems {
         let listed = listed.iter().map(|group| self.describe(group)).collect();
         let (assumptions, more_assumptions) = assumptions::notes(cx.facts);
         let by_view = by_view.into_iter().collect();
-        let withheld = found.map_or(0, |found| found - total);
+        let withheld = count_with_withheld.map_or(0, |count| count - total);
         let unsettled =
             if total == 0 { unsettled.iter().map(impact).collect() } else { Vec::new() };
         let list = ProblemList {
@@ -212,10 +219,12 @@ impl Problems {
         index.withheld = withheld;
         index.blocked_drains = blocked_drains;
         index.unsettled = list.unsettled.first().map(|symptom| symptom.text.clone());
+
         let has_list_changed = list != self.list;
         let has_changed = has_list_changed || !index.has_links_of(&self.index);
         self.is_unsent |= has_list_changed;
-        (self.list, self.index) = (list, index);
+        self.list = list;
+        self.index = index;
         has_changed
     }
 
@@ -236,10 +245,12 @@ impl Problems {
     fn scan(&mut self, cx: &DiagramContext<'_>) -> Report {
         let (calls, graph_size) = self.dependencies.find(cx);
         let has_callers = |service: &Key| calls.iter().any(|call| call.service == *service);
-        let deleting = self.deleting.iter().filter_map(|it| cx.world.object(it.kind, &it.key));
+        let deleting =
+            self.deleting.iter().filter_map(|object| cx.world.object(object.kind, &object.key));
 
         self.watchlist.unexposed = unexposed::find(cx.world, &has_callers);
-        self.watchlist.deleting = deleting.filter(|it| it.custom().is_none()).cloned().collect();
+        self.watchlist.deleting =
+            deleting.filter(|object| object.custom().is_none()).cloned().collect();
         self.watchlist.calls = calls;
 
         let report = cx.facts.problems(&self.watchlist);
@@ -255,7 +266,9 @@ impl Problems {
             let new = Known { since: problem.since, ..Known::default() };
             let known = previous.remove(&id).unwrap_or(new);
 
-            if let Some(evidence) = problem.evidence.as_ref().filter(|_| problem.cause.is_none()) {
+            if problem.cause.is_none()
+                && let Some(evidence) = &problem.evidence
+            {
                 let is_fresh = known.explained.as_ref().is_some_and(|(at, version)| {
                     *version == evidence.meta().resource_version
                         && cx.now.since(*at) < EXPLANATION_LASTS
@@ -355,5 +368,5 @@ fn view(problem: &Problem) -> View {
 fn explanation_cost(world: &World, namespace: &str) -> usize {
     let namespace = if namespace.is_empty() { "default" } else { namespace };
     let nodes = if namespace == "default" { world.count("Node") } else { 0 };
-    50 + 2 * world.within::<Pod>(namespace).count() + nodes
+    EXPLANATION_VISITS + VISITS_PER_POD * world.within::<Pod>(namespace).count() + nodes
 }

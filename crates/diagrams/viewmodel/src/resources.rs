@@ -91,8 +91,8 @@ struct Table {
     kind: &'static KindInfo,
     namespace: Str,
     selector: Selector,
-    /// The lowercase words that a row must contain, and whether each must be a whole cell.
-    words: Vec<(String, bool)>,
+    /// The words that a row must contain.
+    words: Vec<FilterWord>,
     /// The namespace column, followed by the kind's columns.
     columns: Vec<Column>,
     /// The widest cell seen in each column. Widths never shrink, so that scrolling is steady.
@@ -100,6 +100,24 @@ struct Table {
     index: Index,
     /// The revision that `index` reflects.
     revision: Option<i64>,
+}
+
+/// A word of the filter.
+struct FilterWord {
+    /// The word in lowercase.
+    text: String,
+    /// Whether a part of a cell isn't enough.
+    is_whole_cell: bool,
+}
+
+impl FilterWord {
+    fn matches(&self, cell: &str) -> bool {
+        if self.is_whole_cell {
+            cell == self.text
+        } else {
+            cell.to_ascii_lowercase().contains(&self.text)
+        }
+    }
 }
 
 impl Resources {
@@ -127,7 +145,8 @@ impl Resources {
         };
 
         let cached = self.0.take().filter(|table| {
-            (&table.listing, &table.sort_column) == (listing, &query.sort_column)
+            table.listing == *listing
+                && table.sort_column == query.sort_column
                 && std::ptr::eq(table.kind, *kind)
         });
         match cached.map_or_else(|| Table::new(query, kind, source, world), Ok) {
@@ -166,7 +185,8 @@ fn offered_kinds(
         let common = COMMON.iter().position(|common| common == name);
         let is_custom = !api::KINDS.contains(info);
         if count > 0 || common.is_some() || is_custom || *name == listing.kind {
-            offered.push((common.unwrap_or(COMMON.len() + usize::from(!is_custom)), name, count));
+            let rank = common.unwrap_or(if is_custom { COMMON.len() } else { COMMON.len() + 1 });
+            offered.push((rank, name, count));
         }
     }
     base::sort::naturally(&mut offered);
@@ -183,11 +203,14 @@ impl Table {
         let listing = &query.listing;
         let selector = Selector::parse(&listing.selector)
             .map_err(|error| t!("resources-bad-selector", error))?;
+
         // A node's name matches only itself, so that `node-1` doesn't list the Pods on `node-10`.
         let is_node = |word: &str| world.object("Node", &Key::new("", word)).is_some();
-        let words = listing.filter.split_whitespace();
-        let words =
-            words.map(|word| (word.to_ascii_lowercase(), kind.kind == "Pod" && is_node(word)));
+        let words = listing.filter.split_whitespace().map(|word| FilterWord {
+            text: word.to_ascii_lowercase(),
+            is_whole_cell: kind.kind == "Pod" && is_node(word),
+        });
+
         let mut columns = source.columns(kind);
         columns.insert(0, Column { name: NAMESPACE.into(), is_wide: false, is_age: false });
         Ok(Table {
@@ -239,6 +262,8 @@ impl Table {
         if !is_in_scope || !self.selector.matches(|key| meta.labels.text(key)) {
             return None;
         }
+
+        // Rendering the cells is the costly part, so avoid it where possible.
         let column = self.columns.iter().rposition(|column| column.name == *self.sort_column);
         if column.is_none() && self.words.is_empty() {
             return Some(SortValue::default());
@@ -246,13 +271,7 @@ impl Table {
         let cells = self.cells(object, source);
         // Ages change without a write, so they aren't searched.
         let searched = || cells.iter().zip(&self.columns).filter(|(_, column)| !column.is_age);
-        let has = |(word, is_whole): &(String, bool)| {
-            searched().any(|(cell, _)| match is_whole {
-                true => cell == word.as_str(),
-                false => cell.to_ascii_lowercase().contains(word),
-            })
-        };
-        if !self.words.iter().all(has) {
+        if !self.words.iter().all(|word| searched().any(|(cell, _)| word.matches(cell))) {
             return None;
         }
         Some(column.map_or_else(SortValue::default, |at| {
@@ -281,7 +300,8 @@ impl Table {
         window.total = total;
         window.first = query.first.min(total - count);
         for row in window.first..window.first + count {
-            let key = self.index.key(if query.descending { total - 1 - row } else { row } as usize);
+            let position = if query.descending { total - 1 - row } else { row };
+            let key = self.index.key(position as usize);
             let Some(object) = source.get(self.kind, key) else { continue };
 
             let cells = self.cells(&object, source);

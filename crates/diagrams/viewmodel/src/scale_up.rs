@@ -22,24 +22,38 @@ pub struct ScaleUp {
 impl ScaleUp {
     /// Returns the ready and desired Pods of all workloads, while a scale-up is making progress.
     pub fn progress(&mut self, world: &World, now: Instant) -> Option<(u64, u64)> {
-        let deployments =
-            world.all::<Deployment>().map(|(_, it)| (it.status.ready_replicas, it.spec.replicas));
-        let stateful_sets =
-            world.all::<StatefulSet>().map(|(_, it)| (it.status.ready_replicas, it.spec.replicas));
-        let daemon_sets = world
-            .all::<DaemonSet>()
-            .map(|(_, it)| (it.status.number_ready, Some(it.status.desired_number_scheduled)));
-        let (mut ready, mut wanted) = (0, 0);
-        for (has, replicas) in deployments.chain(stateful_sets).chain(daemon_sets) {
-            let replicas = replicas.unwrap_or(1).max(0);
-            ready += has.clamp(0, replicas) as u64;
-            wanted += replicas as u64;
-        }
+        let (ready, desired) = pod_totals(world);
         let counts = (world.count("Pod"), ready);
         if counts != self.counts {
-            (self.counts, self.changed) = (counts, now);
+            self.counts = counts;
+            self.changed = now;
         }
-        self.is_tracked = wanted - ready >= if self.is_tracked { 1 } else { MISSING_MIN };
-        (self.is_tracked && now.since(self.changed) < STALLS_AFTER).then_some((ready, wanted))
+
+        // Once a scale-up is tracked, it stays so until its last Pod is ready.
+        let missing = desired - ready;
+        self.is_tracked = missing >= MISSING_MIN || (self.is_tracked && missing > 0);
+        (self.is_tracked && now.since(self.changed) < STALLS_AFTER).then_some((ready, desired))
     }
+}
+
+/// Returns the ready and the desired Pods of all workloads. Surplus Pods don't count.
+fn pod_totals(world: &World) -> (u64, u64) {
+    let mut ready_total = 0;
+    let mut desired_total = 0;
+    let mut add = |ready: i32, desired: i32| {
+        let desired = desired.max(0);
+        ready_total += ready.clamp(0, desired) as u64;
+        desired_total += desired as u64;
+    };
+
+    for (_, deployment) in world.all::<Deployment>() {
+        add(deployment.status.ready_replicas, deployment.spec.replicas.unwrap_or(1));
+    }
+    for (_, set) in world.all::<StatefulSet>() {
+        add(set.status.ready_replicas, set.spec.replicas.unwrap_or(1));
+    }
+    for (_, set) in world.all::<DaemonSet>() {
+        add(set.status.number_ready, set.status.desired_number_scheduled);
+    }
+    (ready_total, desired_total)
 }

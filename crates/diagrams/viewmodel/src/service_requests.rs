@@ -50,12 +50,14 @@ impl ServiceRequests {
         if is_first {
             requests.buckets.push_back((now, BTreeMap::new()));
         }
+
         requests.latest = trace.place.as_ref().map(|place| place.at.ip());
         if let Some((ip, (_, counts))) = requests.latest.zip(requests.buckets.back_mut()) {
             let is_failing = !matches!(trace.outcome, Outcome::Answered(_));
             let received = counts.entry(ip).or_default();
             *received = received.then(Received { count: 1, failed: is_failing.into(), is_failing });
         }
+
         if requests.targets.get(from).is_none_or(|(_, at)| now.since(*at) >= BUCKET) {
             requests.targets.insert(from.clone(), (target(trace), now));
         }
@@ -93,16 +95,22 @@ impl Requests {
 
 /// Formats the address that a request was sent to: `http://web`, or `db:5432` for other protocols.
 fn target(trace: &Trace) -> String {
-    let (mut name, mut to) = (None, None);
+    // The first packet after the last DNS lookup has the destination.
+    let mut name = None;
+    let mut to = None;
     for hop in &trace.hops {
         match &hop.what {
-            HopKind::Resolve { name: resolved, .. } => (name, to) = (Some(resolved), None),
+            HopKind::Resolve { name: resolved, .. } => {
+                name = Some(resolved);
+                to = None;
+            }
             HopKind::Tables { to: address, .. } | HopKind::Nowhere { to: address } => {
                 to = to.or(Some(*address));
             }
             _ => {}
         }
     }
+
     let Some(to) = to else { return String::new() };
     let host = name.map_or_else(|| to.ip().to_string(), ToString::to_string);
     match (trace.http(), to.port()) {

@@ -10,7 +10,8 @@ use crate::item::state;
 /// Returns a Pod's status: the text of kubectl's STATUS column, an icon and an optional note.
 pub fn pod_state(pod: &Pod) -> State {
     let (mark, word) = diagnosis::pod_status(pod);
-    let restarts: i32 = pod.status.container_statuses.iter().map(|c| c.restart_count).sum();
+    let restarts: i32 =
+        pod.status.container_statuses.iter().map(|status| status.restart_count).sum();
     let note = match mark {
         StatusIcon::NotReady => t!("object-status-not-ready").into(),
         StatusIcon::CrashLoop if restarts > 0 => restarts_text(restarts),

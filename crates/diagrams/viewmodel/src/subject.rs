@@ -58,7 +58,7 @@ pub fn resolve(world: &World, lineage: &[Subject], showing: &Showing<'_>) -> Res
         return Resolution::Stay;
     }
 
-    let exists = |it: &&Subject| world.contains(it) || is_referenced(world, it);
+    let exists = |object: &&Subject| world.contains(object) || is_referenced(world, object);
     let Some(subject) = lineage.iter().find(exists) else { return Resolution::Unrelated };
     let is_own_kind = kinds.contains(&subject.kind);
     let stays = match view {
@@ -102,7 +102,7 @@ pub fn follows_pods(view: View) -> bool {
 /// Returns what to mark if the subject isn't drawn, the best first: an owner, a Pod or a binding.
 pub fn stand_ins(world: &World, with_owners: &[Subject], view: View) -> Vec<protocol::Key> {
     let mut relatives = with_owners.to_vec();
-    if let Some(subject) = with_owners.iter().find(|it| world.contains(it)) {
+    if let Some(subject) = with_owners.iter().find(|object| world.contains(object)) {
         let family = Family::of(world, subject);
         relatives.extend(family.nearest("Pod").iter().flat_map(|pod| lineage(world, pod)));
         if view == View::Rbac {

@@ -2,7 +2,7 @@
 
 use base::Instant;
 use i18n::t;
-use network::{HopKind, Outcome as End, Trace};
+use network::{HopKind, Trace};
 use protocol::{Hop, Key, Outcome};
 
 use crate::changes::micros;
@@ -12,34 +12,33 @@ use crate::external::is_answered;
 const BODY_MAX: usize = 2_000;
 
 /// Converts the trace of a request that was sent at `at`.
-pub fn trace(id: u32, at: Instant, from: Key, url: String, story: &Trace) -> protocol::Trace {
+pub fn trace(id: u32, at: Instant, from: Key, url: String, trace: &Trace) -> protocol::Trace {
     let mut after = 0;
     let mut hops: Vec<Hop> = Vec::new();
-    for hop in &story.hops {
+    for hop in &trace.hops {
         after += hop.took.0.max(0) as u64;
-        hops.push(stop(after, &hop.what));
+        hops.push(convert_hop(after, &hop.what));
     }
-    let ok = is_answered(story);
-    let place = story.place.as_ref().and_then(|place| place.pod.as_ref());
-    let result = match (&story.outcome, place) {
-        (End::Answered(_), Some((_, pod))) => {
-            t!("trace-hop-response", outcome = story.outcome, pod)
+
+    let ok = is_answered(trace);
+    let place = trace.place.as_ref().and_then(|place| place.pod.as_ref());
+    let result = match (&trace.outcome, place) {
+        (network::Outcome::Answered(_), Some((_, pod))) => {
+            t!("trace-hop-response", outcome = trace.outcome, pod)
         }
-        _ => story.outcome.to_string(),
+        _ => trace.outcome.to_string(),
     };
     let body: String =
-        story.http().map(|http| http.body.chars().take(BODY_MAX).collect()).unwrap_or_default();
-    let took = story.latency.0.max(0) as u64;
+        trace.http().map(|http| http.body.chars().take(BODY_MAX).collect()).unwrap_or_default();
+
+    let took = trace.latency.0.max(0) as u64;
     let services = Vec::new();
     protocol::Trace { id, at: micros(at), from, url, ok, result, body, took, hops, services }
 }
 
-fn stop(after: u64, kind: &HopKind) -> Hop {
+fn convert_hop(after: u64, kind: &HopKind) -> Hop {
     let (place, key, outcome) = match kind {
-        HopKind::Resolve { found, .. } => {
-            let outcome = if found.is_empty() { Outcome::Dropped } else { Outcome::Passed };
-            ("DNS".to_owned(), None, outcome)
-        }
+        HopKind::Resolve { found, .. } => ("DNS".to_owned(), None, passed_if(!found.is_empty())),
         HopKind::Tables { node, passage, .. } => {
             let outcome = match passage.verdict {
                 network::Verdict::Accept if passage.translated => Outcome::Chosen,
@@ -56,11 +55,10 @@ fn stop(after: u64, kind: &HopKind) -> Hop {
             (t!("trace-hop-load-balancer", at), None, Outcome::Dropped)
         }
         HopKind::Link { from, to, cut, .. } => {
-            let outcome = if *cut { Outcome::Dropped } else { Outcome::Passed };
             let name = |name: &str| {
                 if name.is_empty() { t!("trace-hop-external").to_owned() } else { name.to_owned() }
             };
-            (t!("trace-hop-link", from = name(from), to = name(to)), None, outcome)
+            (t!("trace-hop-link", from = name(from), to = name(to)), None, passed_if(!cut))
         }
         HopKind::Admitted { place, .. } => {
             (t!("trace-hop-policies", address = place.at), pod_key(place), Outcome::Passed)
@@ -69,25 +67,25 @@ fn stop(after: u64, kind: &HopKind) -> Hop {
             (t!("trace-hop-policies", address = place.at), pod_key(place), Outcome::Dropped)
         }
         HopKind::TlsHandshake { certificate_error, .. } => {
-            let outcome =
-                if certificate_error.is_none() { Outcome::Passed } else { Outcome::Dropped };
-            (t!("trace-hop-certificate").to_owned(), None, outcome)
+            (t!("trace-hop-certificate").to_owned(), None, passed_if(certificate_error.is_none()))
         }
         HopKind::LookedUp(..) => ("DNS".to_owned(), None, Outcome::Passed),
         HopKind::Arrive { place, listening, .. } => {
-            let outcome = if *listening { Outcome::Passed } else { Outcome::Dropped };
             let name =
                 place.pod.as_ref().map_or_else(|| place.at.to_string(), |(_, pod)| pod.to_string());
-            (name, pod_key(place), outcome)
+            (name, pod_key(place), passed_if(*listening))
         }
         HopKind::Upstream { to, trace, .. } => {
-            let outcome = if trace.succeeded() { Outcome::Passed } else { Outcome::Dropped };
-            (to.to_string(), trace.place.as_ref().and_then(pod_key), outcome)
+            (to.to_string(), trace.place.as_ref().and_then(pod_key), passed_if(trace.succeeded()))
         }
         HopKind::Nowhere { to } => (to.to_string(), None, Outcome::Dropped),
     };
 
     Hop { after, place, key, text: kind.to_string(), outcome, rules: rules_of(kind) }
+}
+
+fn passed_if(has_passed: bool) -> Outcome {
+    if has_passed { Outcome::Passed } else { Outcome::Dropped }
 }
 
 /// Returns the iptables rules that a hop has passed through.

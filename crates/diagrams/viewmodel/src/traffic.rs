@@ -40,14 +40,17 @@ pub struct Traffic {
     /// The requests to each Service, by endpoint.
     pub service_requests: ServiceRequests,
     refusals: VecDeque<Refusal>,
+    /// For each Service, the time of each client's last request.
     clients: BTreeMap<Key, BTreeMap<Key, Instant>>,
     /// For each Pod that reuses a connection: the destination Pod and the time of the last request.
     connections: BTreeMap<Key, (Key, Instant)>,
     /// Whether `connections` gained or changed an entry since the last request to a Service.
-    connected: bool,
-    recent: Recent,
-    visits: Recent,
-    visited: bool,
+    has_new_connection: bool,
+    /// The requests from Pods to Services.
+    internal: Recent,
+    /// The requests from outside the cluster.
+    external: Recent,
+    has_external: bool,
 }
 
 /// The requests of the last second, and whether each succeeded.
@@ -77,49 +80,53 @@ impl Recent {
 impl Traffic {
     /// Records a Pod's request to a Service. Returns whether the client or its connection is new.
     pub fn note(&mut self, now: Instant, from: &Key, service: &Key, answered: bool) -> bool {
-        self.recent.add(now, answered);
+        self.internal.add(now, answered);
         let before = self.clients.entry(service.clone()).or_default().insert(from.clone(), now);
-        std::mem::take(&mut self.connected) || before.is_none()
+        std::mem::take(&mut self.has_new_connection) || before.is_none()
     }
 
     /// Records a request from an external client.
-    pub fn visit(&mut self, now: Instant, answered: bool) {
-        self.visits.add(now, answered);
-        self.visited = true;
+    pub fn note_external(&mut self, now: Instant, answered: bool) {
+        self.external.add(now, answered);
+        self.has_external = true;
     }
 
     /// Returns whether there has ever been an external request.
     pub fn has_external(&self) -> bool {
-        self.visited
+        self.has_external
     }
 
     /// Records whether a request's connection was denied by a NetworkPolicy, or was reused.
-    pub fn note_refusal(&mut self, now: Instant, from: Option<&Key>, story: &Trace) {
-        if let Some(from) = from.filter(|_| story.reused) {
-            self.note_connection(now, from, story);
+    pub fn note_refusal(&mut self, now: Instant, from: Option<&Key>, trace: &Trace) {
+        if trace.reused
+            && let Some(from) = from
+        {
+            self.note_connection(now, from, trace);
         }
-        let stopped = story.hops.iter().find_map(|hop| match &hop.what {
+
+        let denial = trace.hops.iter().find_map(|hop| match &hop.what {
             HopKind::Denied { place, .. } => Some((place.pod.clone()?, place.at.port())),
             _ => None,
         });
-        let Some(((namespace, name), port)) = stopped else { return };
+        let Some(((namespace, name), port)) = denial else { return };
         let to = Key::new(namespace, name);
-        let same = |old: &Refusal| (old.from.as_ref(), &old.to, old.port) == (from, &to, port);
-        self.refusals.retain(|old| !same(old));
+
+        // Only the latest attempt of each connection is kept.
+        self.refusals.retain(|old| old.from.as_ref() != from || old.to != to || old.port != port);
         if self.refusals.len() == REFUSALS_MAX {
             self.refusals.pop_front();
         }
         self.refusals.push_back(Refusal { at: now, from: from.cloned(), to, port });
     }
 
-    fn note_connection(&mut self, now: Instant, from: &Key, story: &Trace) {
-        let first = story.hops.iter().find_map(|hop| match &hop.what {
+    fn note_connection(&mut self, now: Instant, from: &Key, trace: &Trace) {
+        let first = trace.hops.iter().find_map(|hop| match &hop.what {
             HopKind::Arrive { place, .. } => place.pod.clone(),
             _ => None,
         });
         let Some(to) = first.map(|(namespace, name)| Key::new(namespace, name)) else { return };
         let before = self.connections.insert(from.clone(), (to.clone(), now));
-        self.connected |= before.is_none_or(|(old, _)| old != to);
+        self.has_new_connection |= before.is_none_or(|(old, _)| old != to);
     }
 
     /// Returns the Pod to which `from` recently sent several requests over one connection.
@@ -135,27 +142,28 @@ impl Traffic {
     /// Drops expired records. Returns whether a client or connection was dropped.
     pub fn forget(&mut self, now: Instant) -> bool {
         self.calls.forget(now);
-        self.recent.forget(now);
-        self.visits.forget(now);
+        self.internal.forget(now);
+        self.external.forget(now);
         self.service_requests.forget(now);
         self.refusals.retain(|refusal| now.since(refusal.at) < CLIENT_STAYS);
-        let open = self.connections.len();
+
+        let connection_count = self.connections.len();
         self.connections.retain(|_, (_, at)| now.since(*at) < CLIENT_STAYS);
-        let mut fewer = self.connections.len() != open;
+        let mut has_dropped = self.connections.len() != connection_count;
         for seen in self.clients.values_mut() {
             let before = seen.len();
             seen.retain(|_, at| now.since(*at) < CLIENT_STAYS);
-            fewer |= seen.len() != before;
+            has_dropped |= seen.len() != before;
         }
         self.clients.retain(|_, seen| !seen.is_empty());
-        fewer
+        has_dropped
     }
 
     /// Discards the requests, denials and connections after `now`.
-    pub fn turn(&mut self, now: Instant) {
+    pub fn rewind(&mut self, now: Instant) {
         self.calls.rewind(now);
-        for asked in [&mut self.recent, &mut self.visits] {
-            asked.0.retain(|(at, _)| *at <= now);
+        for requests in [&mut self.internal, &mut self.external] {
+            requests.0.retain(|(at, _)| *at <= now);
         }
         self.refusals.retain(|refusal| refusal.at <= now);
         self.connections.retain(|_, (_, at)| *at <= now);
@@ -168,12 +176,12 @@ impl Traffic {
 
     /// Returns the total and failed requests from Pods to Services in the last second.
     pub fn per_second(&self, now: Instant) -> (usize, usize) {
-        self.recent.per_second(now)
+        self.internal.per_second(now)
     }
 
     /// Returns the total and failed external requests in the last second.
     pub fn external_per_second(&self, now: Instant) -> (usize, usize) {
-        self.visits.per_second(now)
+        self.external.per_second(now)
     }
 }
 

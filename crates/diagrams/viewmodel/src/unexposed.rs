@@ -34,7 +34,10 @@ pub fn find(world: &World, has_callers: &dyn Fn(&Key) -> bool) -> Vec<Unexposed>
             let pod = &template.metadata;
             let is_lost = service.selects(&pod.labels)
                 && !world.within::<Service>(namespace).any(|(_, other)| other.selects(&pod.labels));
-            let Some(workload) = world.object(kind, name).filter(|_| is_lost) else { continue };
+            if !is_lost {
+                continue;
+            }
+            let Some(workload) = world.object(kind, name) else { continue };
 
             let meta = workload.meta();
             let predates = meta.creation_timestamp.is_none_or(|time| time.instant() <= since);

@@ -35,7 +35,8 @@ pub fn workload(verdict: &Workload) -> Answer {
         WorkloadState::Rejected { .. } => t!("summary-workload-rejected", name),
         WorkloadState::Stalled => t!("summary-workload-stalled", name),
         WorkloadState::RollingOut => {
-            let (done, old) = (up_to_date_ready.min(desired), ready - up_to_date_ready);
+            let done = up_to_date_ready.min(desired);
+            let old = ready - up_to_date_ready;
             t!("summary-workload-rolling-out", done, desired, old)
         }
         WorkloadState::TooManyPods => t!("summary-workload-surplus", name, existing, desired),
@@ -95,7 +96,8 @@ pub fn job(objects: &dyn Objects, verdict: &JobVerdict) -> Answer {
             ..marked(StatusIcon::NotReady, t!("summary-job-blocked", finished, running))
         },
         JobState::NotObserved | JobState::Running | JobState::Waiting => {
-            let (done, running) = (verdict.succeeded, verdict.running());
+            let done = verdict.succeeded;
+            let running = verdict.running();
             let text = match verdict.completions {
                 Some(completions @ 2..) => t!("summary-job-progress", done, completions, running),
                 _ => t!("summary-job-unfinished", name, running),
@@ -146,7 +148,8 @@ pub fn cron_job(verdict: &CronJobVerdict, now: Instant) -> Answer {
             marked(StatusIcon::Pending, t!("summary-cronjob-missed", time = clock(at)))
         }
         CronJobState::Scheduled(at) => {
-            let (time, unfinished) = (format_duration(at.since(now)), verdict.unfinished());
+            let time = format_duration(at.since(now));
+            let unfinished = verdict.unfinished();
             marked(StatusIcon::Plain, t!("summary-cronjob-next", time, unfinished))
         }
         CronJobState::NeverDue => marked(StatusIcon::Plain, t!("summary-cronjob-never")),
@@ -172,8 +175,8 @@ pub fn autoscaler(verdict: &Autoscaler) -> Answer {
             (StatusIcon::NotReady, t!("summary-hpa-at-max", max = desired))
         }
         AutoscalerState::ScalingUp(measured) => {
-            let (resource, used, target) =
-                (resource(measured), measured.percent, measured.target_percent);
+            let Utilization { percent: used, target_percent: target, .. } = *measured;
+            let resource = resource(measured);
             (StatusIcon::Creating, t!("summary-hpa-scaling-up", resource, used, target, desired))
         }
         AutoscalerState::Stabilizing { needed } => {
@@ -181,8 +184,8 @@ pub fn autoscaler(verdict: &Autoscaler) -> Answer {
             (StatusIcon::Plain, t!("summary-hpa-stabilizing", needed, desired, seconds))
         }
         AutoscalerState::Steady(measured) => {
-            let (resource, used, target) =
-                (resource(measured), measured.percent, measured.target_percent);
+            let Utilization { percent: used, target_percent: target, .. } = *measured;
+            let resource = resource(measured);
             (StatusIcon::Ready, t!("summary-hpa-steady", pods = desired, resource, used, target))
         }
         AutoscalerState::Active => (StatusIcon::Plain, t!("summary-hpa-active", desired)),
@@ -196,7 +199,8 @@ fn resource(utilization: &Utilization) -> &'static str {
 
 /// Suggests a kubectl command about an object. `flags` is empty or starts with a space.
 fn command(label: &str, verb: &str, object: &Object, flags: &str) -> Help {
-    let (kind, name, place) =
-        (object.info().singular, object.name(), in_namespace(object.namespace()));
-    help(label, format!("kubectl {verb} {kind}/{name}{flags}{place}"))
+    let kind = object.info().singular;
+    let name = object.name();
+    let namespace_flag = in_namespace(object.namespace());
+    help(label, format!("kubectl {verb} {kind}/{name}{flags}{namespace_flag}"))
 }

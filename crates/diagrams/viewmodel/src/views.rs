@@ -5,11 +5,11 @@ mod open;
 use std::ops::Range;
 
 use api::Object;
-use api::core::v1::Event;
+use api::core::v1::{Event, Pod, Service};
 use api::object::Key;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeSet, Instant};
-use network::{Outcome, Trace};
+use network::{Hop, HopKind, Outcome, Trace};
 use protocol::{Answer, Choice, Found, GridOptions, LogLine, Subscription, Tone, View, ViewFrame};
 
 use self::open::Open;
@@ -77,24 +77,28 @@ impl Views {
         self.problems.touched(&self.world, &touched);
         let after = self.world.object(touched.kind, &touched.key);
         self.pod_lifecycles.note(now, event.revision, before.as_ref(), after);
-        let (came, went) = (before.is_none(), after.is_none());
+
+        let is_created = before.is_none();
+        let is_deleted = after.is_none();
         let is_loss = before.as_ref().is_some_and(|before| self.losses.note(now, before, after));
         match touched.kind {
             "Pod" => self.activity.add_pod(now, before, after.cloned()),
             "Node" => {
                 let node = before.as_ref().and_then(|object| object.get());
-                self.activity.add(changes::of_nodes(now, node, after.and_then(|it| it.get())));
+                self.activity.add(changes::of_nodes(now, node, after.and_then(Object::get)));
             }
             _ => self.activity.add(changes::of_others(now, before.as_ref(), after)),
         }
+
         for open in &mut self.open {
             open.touched(&touched);
             open.dirty |= is_loss || open.entry.hears(&open.about, &touched);
             open.dirty |= open.absence.is_some() && touched.kind == "Namespace";
             // An object in any namespace can end the offer of an example.
             let has_offer = open.answer.as_ref().is_some_and(|answer| answer.example.is_some());
-            open.dirty |= came && has_offer;
-            self.choices_changed |= (came || went) && open.entry.about.contains(&touched.kind);
+            open.dirty |= is_created && has_offer;
+            self.choices_changed |=
+                (is_created || is_deleted) && open.entry.about.contains(&touched.kind);
         }
     }
 
@@ -112,8 +116,8 @@ impl Views {
         }
 
         self.writes = self.writes.saturating_add(1);
-        if let Some(open) =
-            find(&mut self.open, View::Cluster).filter(|_| self.writes <= WRITES_MAX)
+        if self.writes <= WRITES_MAX
+            && let Some(open) = find(&mut self.open, View::Cluster)
         {
             for pulse in write_markers::of_write(&self.world, write) {
                 open.canvas.pulse(pulse);
@@ -122,44 +126,47 @@ impl Views {
     }
 
     /// Records a network request sent by a Pod.
-    pub fn request(&mut self, now: Instant, from: &Key, story: &Trace) {
+    pub fn request(&mut self, now: Instant, from: &Key, trace: &Trace) {
         self.now = now;
-        self.traffic.note_refusal(now, Some(from), story);
-        let service = self.service_asked(story);
-        self.traffic.calls.note(&self.world, now, from, service.as_ref(), story);
+        self.traffic.note_refusal(now, Some(from), trace);
+        let service = self.service_asked(trace);
+        self.traffic.calls.note(&self.world, now, from, service.as_ref(), trace);
         let Some(service) = service else { return };
-        let ok = matches!(story.outcome, Outcome::Answered(_));
-        let new = self.traffic.note(now, from, &service, ok)
-            | self.traffic.service_requests.note(now, from, &service, story);
-        let pod = self.world.get::<api::core::v1::Pod>(from);
+
+        let is_answered = matches!(trace.outcome, Outcome::Answered(_));
+        let is_new_client = self.traffic.note(now, from, &service, is_answered);
+        let is_new_second = self.traffic.service_requests.note(now, from, &service, trace);
+        let pod = self.world.get::<Pod>(from);
         let node = pod.map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
-        self.pod_lifecycles.ask(now, node, service.clone(), story, ok);
+        self.pod_lifecycles.note_request(now, node, service.clone(), trace, is_answered);
 
         for open in &mut self.open {
+            if open.about.kind != "Service" || open.about.key != service {
+                continue;
+            }
             let client = match open.entry.view {
-                _ if open.about.kind != "Service" || open.about.key != service => continue,
                 View::Service => client_key(from),
                 View::Labels => CLIENTS.into(),
                 _ => continue,
             };
-            open.dirty |= new;
-            open.canvas.pulse(request_pulse(&self.world, client, &service, story));
+            open.dirty |= is_new_client || is_new_second;
+            open.canvas.pulse(request_pulse(&self.world, client, &service, trace));
         }
     }
 
     /// Records a network request sent by an external client.
-    pub fn visit(&mut self, now: Instant, story: &Trace) {
+    pub fn visit(&mut self, now: Instant, trace: &Trace) {
         self.now = now;
-        self.traffic.note_refusal(now, None, story);
+        self.traffic.note_refusal(now, None, trace);
         if let Some(open) = find(&mut self.open, View::Service)
-            && is_sent_from_outside(&self.world, &open.about.key, story)
+            && is_sent_from_outside(&self.world, &open.about.key, trace)
         {
             let client = external::VISITORS.into();
-            open.canvas.pulse(request_pulse(&self.world, client, &open.about.key, story));
+            open.canvas.pulse(request_pulse(&self.world, client, &open.about.key, trace));
         }
 
-        let Some(pulse) = external::pulse(story) else { return };
-        self.traffic.visit(now, pulse.tone == Tone::Request);
+        let Some(pulse) = external::pulse(trace) else { return };
+        self.traffic.note_external(now, pulse.tone == Tone::Request);
         if let Some(open) = find(&mut self.open, View::Cluster) {
             open.canvas.pulse(pulse);
         }
@@ -172,29 +179,28 @@ impl Views {
 
     /// Records a Pod termination step reported by the container runtime.
     pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
-        self.pod_lifecycles.passes(at, pod, what);
+        self.pod_lifecycles.note_event(at, pod, what);
     }
 
     /// Returns the Service whose cluster IP the request was sent to.
-    pub fn service_asked(&self, story: &Trace) -> Option<Key> {
+    pub fn service_asked(&self, trace: &Trace) -> Option<Key> {
         // Skip the hops of the DNS lookup, which come first.
-        let resolved = |hop: &network::Hop| matches!(hop.what, network::HopKind::Resolve { .. });
-        let from = story.hops.iter().rposition(resolved).map_or(0, |at| at + 1);
-        let to = story.hops[from..].iter().find_map(|hop| match &hop.what {
-            network::HopKind::Tables { to, .. } => Some(to.ip().to_string()),
-            network::HopKind::Nowhere { to } => Some(to.ip().to_string()),
+        let resolved = |hop: &Hop| matches!(hop.what, HopKind::Resolve { .. });
+        let from = trace.hops.iter().rposition(resolved).map_or(0, |at| at + 1);
+        let to = trace.hops[from..].iter().find_map(|hop| match &hop.what {
+            HopKind::Tables { to, .. } | HopKind::Nowhere { to } => Some(to.ip().to_string()),
             _ => None,
         })?;
+
         // Check the Service being shown first, to avoid scanning all Services.
-        type Service = api::core::v1::Service;
-        let is = |key: &Key| {
-            self.world.get::<Service>(key).is_some_and(|service| service.spec.cluster_ip == to)
-        };
-        if let Some(key) = self.service_shown().filter(|key| is(key)) {
+        if let Some(key) = self.service_shown()
+            && self.world.get::<Service>(key).is_some_and(|service| service.spec.cluster_ip == to)
+        {
             return Some(key.clone());
         }
-        let found = self.world.all::<Service>().find(|(_, s)| s.spec.cluster_ip == to);
-        found.map(|(key, _)| key.clone())
+        let (key, _) =
+            self.world.all::<Service>().find(|(_, service)| service.spec.cluster_ip == to)?;
+        Some(key.clone())
     }
 
     /// Advances the virtual time.
@@ -247,21 +253,23 @@ impl Views {
             let event = WatchEvent { change, object, revision: 0 };
             if let Some((touched, _)) = self.world.apply(now, &event) {
                 self.problems.touched(&self.world, &touched);
-                self.open.iter_mut().for_each(|open| open.touched(&touched));
+                for open in &mut self.open {
+                    open.touched(&touched);
+                }
             }
         }
 
         self.world.memory = then.memory.until(now);
         self.pod_lifecycles = then.pod_lifecycles.until(now);
         self.losses = then.losses.until(now);
-        self.traffic.turn(now);
+        self.traffic.rewind(now);
         self.problems.invalidate(false);
         self.close_resources();
         self.now = now;
         self.choices_changed = true;
 
         for open in &mut self.open {
-            open.canvas.turn();
+            open.canvas.send_all_changes();
             open.dirty = true;
             open.drawn = Instant::START;
         }
@@ -275,7 +283,9 @@ impl Views {
 
     /// Discards the pulses queued since the last frame.
     pub fn still(&mut self) {
-        self.open.iter_mut().for_each(|open| open.canvas.still());
+        for open in &mut self.open {
+            open.canvas.discard_pulses();
+        }
     }
 
     /// Updates the state of nodes and components after a fault is injected or repaired.
@@ -401,11 +411,11 @@ impl Views {
 
     /// Replaces the subscriptions. A newly subscribed diagram is sent in full in the next frame.
     pub fn subscribe(&mut self, wanted: &[Subscription]) {
-        self.open.retain(|open| wanted.iter().any(|s| s.view == open.entry.view));
+        self.open.retain(|open| wanted.iter().any(|wanted| wanted.view == open.entry.view));
         for Subscription { view, focus, grid_options, .. } in wanted {
             let asked = focus.as_deref().and_then(subject_of);
             match find(&mut self.open, *view) {
-                Some(open) if (&open.focus, open.grid_options) == (&asked, *grid_options) => {}
+                Some(open) if open.focus == asked && open.grid_options == *grid_options => {}
                 // A cluster-wide diagram keeps its state.
                 Some(open) if open.entry.about.is_empty() => {
                     open.focus = asked;
@@ -419,7 +429,9 @@ impl Views {
         base::sort::by_key(&mut self.open, |open| open.entry.view);
         self.choices_changed = true;
 
-        if let Some(visible) = wanted.last().filter(|it| it.subject != self.world.subject) {
+        if let Some(visible) = wanted.last()
+            && visible.subject != self.world.subject
+        {
             self.set_subject(&visible.subject);
         }
     }
@@ -436,7 +448,7 @@ impl Views {
     /// Points the diagrams at the subject. The first screen has none, so this code can load later.
     fn resolve_subject(&mut self) {
         let world = &self.world;
-        if let Some(subject) = self.lineage.first().filter(|it| world.contains(it)) {
+        if let Some(subject) = self.lineage.first().filter(|subject| world.contains(subject)) {
             self.lineage = subject::lineage(world, subject);
         }
 
@@ -451,7 +463,7 @@ impl Views {
         if self.traffic.forget(self.now) {
             self.refresh(View::Service);
         }
-        self.pod_lifecycles.follow(self.now, &self.world, facts);
+        self.pod_lifecycles.poll(self.now, &self.world, facts);
         self.activity.take()
     }
 
@@ -467,7 +479,9 @@ impl Views {
 
     /// Marks the diagrams that show a decision or a slider's preview for redrawing.
     pub fn refresh_components(&mut self) {
-        self.open.iter_mut().for_each(|open| open.dirty |= open.entry.view.is_inside());
+        for open in &mut self.open {
+            open.dirty |= open.entry.view.is_inside();
+        }
         self.refresh(View::Autoscaler);
     }
 
@@ -512,7 +526,7 @@ impl Views {
         decisions: Option<&dyn DecisionSource>,
     ) -> (Vec<ViewFrame>, Vec<LogLine>) {
         let has_less_traffic = self.traffic.forget(self.now);
-        self.pod_lifecycles.follow(self.now, &self.world, facts);
+        self.pod_lifecycles.poll(self.now, &self.world, facts);
 
         self.refresh_problems(facts);
 
@@ -533,7 +547,10 @@ impl Views {
 
             let mut answer = None;
             if open.is_due(self.now) {
-                (open.dirty, open.is_behind, open.drawn) = (false, false, self.now);
+                open.dirty = false;
+                open.is_behind = false;
+                open.drawn = self.now;
+
                 let cx = DiagramContext {
                     world: &self.world,
                     problems: self.problems.index(),
@@ -546,11 +563,13 @@ impl Views {
                     grid_options: open.grid_options,
                     decisions,
                 };
+
                 // A missing ConfigMap or Secret is drawn with the Pods that refer to it.
-                let absence = open.absence.filter(|_| !is_referenced(&self.world, &open.about));
-                let mut summary = match absence {
-                    Some(absence) => absence.draw(cx.world, cx.about, &mut open.canvas),
-                    None => open.diagram.draw(&cx, &mut open.canvas),
+                let mut summary = match open.absence {
+                    Some(absence) if !is_referenced(&self.world, &open.about) => {
+                        absence.draw(cx.world, cx.about, &mut open.canvas)
+                    }
+                    _ => open.diagram.draw(&cx, &mut open.canvas),
                 };
 
                 // A component's diagram shows what that component knows.
@@ -612,13 +631,16 @@ fn find(open: &mut [Open], view: View) -> Option<&mut Open> {
 /// Shortens very long words in the middle, so that no word fills a whole line.
 fn with_short_names(text: &str) -> String {
     const WORD_MAX: usize = 64;
-    const KEPT: (usize, usize) = (16, 8);
+    const KEPT_START: usize = 16;
+    const KEPT_END: usize = 8;
+
     let short = |word: &str| {
         let letters: Vec<char> = word.chars().collect();
-        match letters.len() {
-            0..=WORD_MAX => word.to_owned(),
-            all => letters[..KEPT.0].iter().chain(&['…']).chain(&letters[all - KEPT.1..]).collect(),
+        if letters.len() <= WORD_MAX {
+            return word.to_owned();
         }
+        let end = &letters[letters.len() - KEPT_END..];
+        letters[..KEPT_START].iter().chain(&['…']).chain(end).collect()
     };
     text.split(' ').map(short).collect::<Vec<_>>().join(" ")
 }

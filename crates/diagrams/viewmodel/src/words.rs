@@ -28,7 +28,7 @@ pub fn of_write(write: &Write, object: Option<&Object>) -> String {
             _ => format!("{name}: {}", pod_state(pod).word),
         }
     } else {
-        let pods = object.and_then(answering).or_else(|| object.and_then(replicas));
+        let pods = object.and_then(ready_endpoints).or_else(|| object.and_then(replicas));
         match (write.verb, pods) {
             ("status", _) => return String::new(),
             ("delete", _) => t!("marker-delete", kind, name),
@@ -56,10 +56,15 @@ fn workload(write: &Write, object: Option<&Object>) -> Option<String> {
 /// Returns an object's display name: the short name for a Pod, and the Service's name for an
 /// EndpointSlice.
 pub fn name(write: &Write, object: Option<&Object>) -> String {
-    let pod = object.and_then(|object| object.get::<Pod>()).map(short_name);
-    let service = || object?.meta().labels.get(SERVICE_NAME).map(|name| name.to_string());
-    let slice = (write.kind.kind == "EndpointSlice").then(service).flatten();
-    pod.or(slice).unwrap_or_else(|| write.key.name.to_string())
+    if let Some(pod) = object.and_then(Object::get::<Pod>) {
+        return short_name(pod);
+    }
+    if let Some(slice) = object.and_then(Object::get::<EndpointSlice>)
+        && let Some(service) = slice.metadata.labels.get(SERVICE_NAME)
+    {
+        return service.to_string();
+    }
+    write.key.name.to_string()
 }
 
 /// Returns the desired replicas of a Deployment, ReplicaSet or StatefulSet.
@@ -73,9 +78,9 @@ pub fn replicas(object: &Object) -> Option<usize> {
 }
 
 /// Returns the number of ready endpoints in an EndpointSlice.
-pub fn answering(object: &Object) -> Option<usize> {
+pub fn ready_endpoints(object: &Object) -> Option<usize> {
     let slice = object.get::<EndpointSlice>()?;
-    Some(slice.endpoints.iter().filter(|end| end.is_ready()).count())
+    Some(slice.endpoints.iter().filter(|endpoint| endpoint.is_ready()).count())
 }
 
 fn cut(words: String) -> String {

@@ -26,6 +26,7 @@ pub struct World {
     objects: BTreeMap<&'static str, BTreeMap<Key, Object>>,
     /// The objects that each controller owns, by the owner's kind and key.
     owned: HashMap<(&'static str, Key), BTreeSet<(&'static str, Key)>>,
+    /// The EndpointSlices of each Service.
     slices: HashMap<Key, BTreeSet<Key>>,
     pod_index: PodIndex,
 }
@@ -61,9 +62,11 @@ impl World {
         } else {
             objects.insert(key.clone(), event.object.clone())
         };
-        match is_deleted {
-            true => self.memory.note_deleted(now, &key, &event.object),
-            false => self.memory.note(now, &key, before.as_ref(), &event.object),
+
+        if is_deleted {
+            self.memory.note_deleted(now, &key, &event.object);
+        } else {
+            self.memory.note(now, &key, before.as_ref(), &event.object);
         }
         if let Some(old) = &before
             && kind == "Pod"
@@ -83,10 +86,15 @@ impl World {
         let old_owner = before.as_ref().and_then(controlling_owner);
         let new_owner = controlling_owner(&event.object);
         let has_moved = old_owner != new_owner;
-        if let Some(old_owner) = old_owner.filter(|_| is_deleted || has_moved) {
+        if (is_deleted || has_moved)
+            && let Some(old_owner) = old_owner
+        {
             self.disown(&old_owner, &(kind, key.clone()));
         }
-        if let Some(new_owner) = new_owner.filter(|_| !is_deleted && has_moved) {
+        if !is_deleted
+            && has_moved
+            && let Some(new_owner) = new_owner
+        {
             self.owned.entry(new_owner).or_default().insert((kind, key.clone()));
         }
 
@@ -128,7 +136,7 @@ impl World {
             });
         let subjects = concerned.filter_map(|(key, _)| self.object("HorizontalPodAutoscaler", key));
         let verdicts: Vec<Autoscaler> =
-            subjects.filter_map(|it| Autoscaler::of(self, it, now)).collect();
+            subjects.filter_map(|hpa| Autoscaler::of(self, hpa, now)).collect();
         for verdict in &verdicts {
             self.memory.note_autoscaler(now, verdict);
         }
@@ -209,7 +217,8 @@ impl World {
     /// Returns the Services and Deployments whose selector has only labels that a Pod has. A
     /// Deployment's `matchExpressions` are ignored.
     fn selecting(&self, pod: &Object) -> Vec<Subject> {
-        let (namespace, labels) = (pod.namespace(), &pod.meta().labels);
+        let namespace = pod.namespace();
+        let labels = &pod.meta().labels;
         let has = |(key, value): (&Str, &Str)| labels.get(key) == Some(value);
 
         let mut subjects = Vec::new();
@@ -227,8 +236,8 @@ impl World {
     }
 
     /// Returns an object's controlling owner.
-    pub fn controller(&self, of: &Subject) -> Option<Subject> {
-        let (kind, key) = controlling_owner(self.object(of.kind, &of.key)?)?;
+    pub fn controller(&self, child: &Subject) -> Option<Subject> {
+        let (kind, key) = controlling_owner(self.object(child.kind, &child.key)?)?;
         Some(Subject { kind, key })
     }
 

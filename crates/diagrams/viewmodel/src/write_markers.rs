@@ -10,18 +10,24 @@ use crate::item::{component_key, title};
 use crate::words;
 use crate::world::World;
 
+/// The maximum number of nodes whose kube-proxy is shown receiving a watch event.
+const PROXIES_MAX: usize = 12;
+
 /// Returns the pulses for a write. Leases and Events get none.
 pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
     if matches!(write.kind.kind, "Lease" | "Event") {
         return Vec::new();
     }
+
     let node = node_of(world, write);
     let api = component_key("kube-apiserver", "");
     let caption = format!("{} {} {}", write.actor, write.verb, title(write.kind, &write.key));
+
     let object = world.object(write.kind.kind, &write.key);
     let scaled = object.zip(world.memory.pods_before(write.revision));
     let scaled = scaled.and_then(|(object, was)| words::of_scaling(write, object, was));
     let word = scaled.unwrap_or_else(|| words::of_write(write, object));
+
     let pulse = |path: Vec<Key>, tone: Tone| Pulse {
         path,
         tone,
@@ -31,14 +37,15 @@ pub fn of_write(world: &World, write: &Write) -> Vec<Pulse> {
         took: 0,
         count: 1,
     };
-    let mut out = Vec::new();
+
+    let mut pulses = Vec::new();
     if let Some(from) = sender(write, node.as_deref()) {
-        out.push(pulse(vec![from, api.clone(), component_key("etcd", "")], Tone::Write));
+        pulses.push(pulse(vec![from, api.clone(), component_key("etcd", "")], Tone::Write));
     }
     for to in readers(world, write, node.as_deref()) {
-        out.push(pulse(vec![api.clone(), to], Tone::Watch));
+        pulses.push(pulse(vec![api.clone(), to], Tone::Watch));
     }
-    out
+    pulses
 }
 
 /// Returns the node that a write concerns: the Pod's node, or the Node itself.
@@ -60,7 +67,6 @@ pub fn pod_name(actor: &str) -> Option<&str> {
 pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
     let actor = write.actor.as_str();
     Some(match actor {
-        "kubectl" | "kubectl-client-side-apply" => "client/kubectl".into(),
         "kubelet" => component_key("kubelet", node?),
         "kube-scheduler" | "default-scheduler" => component_key("kube-scheduler", ""),
         "cloud-controller-manager" => component_key("cloud-controller-manager", ""),
@@ -79,28 +85,26 @@ pub fn sender(write: &Write, node: Option<&str>) -> Option<Key> {
 fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
     let mut readers = Vec::new();
     let mut add_component = |kind: Kind, name: &str| {
-        if world.infra.runs(kind) && !acted(write, name) {
+        if world.infra.runs(kind) && !is_author(write, name) {
             readers.push(component_key(name, ""));
         }
     };
     match (write.kind.kind, node) {
         ("Pod", None) if write.verb == "create" => add_component(Kind::Scheduler, "kube-scheduler"),
-        ("Pod", Some(_)) => add_component(Kind::ControllerManager, "kube-controller-manager"),
-        ("Deployment" | "ReplicaSet" | "StatefulSet" | "DaemonSet" | "Job" | "CronJob", _) => {
-            add_component(Kind::ControllerManager, "kube-controller-manager");
-        }
-        ("Service" | "Node", _) => {
+        ("Pod", Some(_))
+        | ("Deployment" | "ReplicaSet" | "StatefulSet" | "DaemonSet" | "Job" | "CronJob", _)
+        | ("Service" | "Node", _) => {
             add_component(Kind::ControllerManager, "kube-controller-manager")
         }
         _ => {}
     }
 
-    if let ("Pod", Some(node)) = (write.kind.kind, node) {
-        let machine = world.infra.machine(node);
-        let is_watching = machine.powered && machine.joined && machine.kubelet;
-        if is_watching && write.actor != "kubelet" {
-            readers.push(component_key("kubelet", node));
-        }
+    if write.kind.kind == "Pod"
+        && write.actor != "kubelet"
+        && let Some(node) = node
+        && world.infra.machine(node).has_connected_kubelet()
+    {
+        readers.push(component_key("kubelet", node));
     }
 
     if matches!(write.kind.kind, "Service" | "EndpointSlice") {
@@ -114,12 +118,9 @@ fn readers(world: &World, write: &Write, node: Option<&str>) -> Vec<Key> {
     readers
 }
 
-/// The maximum number of nodes whose kube-proxy is shown receiving a watch event.
-const PROXIES_MAX: usize = 12;
-
 /// Returns whether a component made the write. Watch events for a component's own writes are not
 /// shown.
-fn acted(write: &Write, part: &str) -> bool {
-    write.actor == part
-        || (part == "kube-controller-manager" && write.actor.ends_with("-controller"))
+fn is_author(write: &Write, component: &str) -> bool {
+    write.actor == component
+        || (component == "kube-controller-manager" && write.actor.ends_with("-controller"))
 }

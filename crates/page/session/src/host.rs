@@ -277,8 +277,8 @@ impl Host {
                 let Some(run) = &mut self.run else { return };
                 let mut timeline = self.state.timeline.context(run, &mut self.out, wall);
                 match timeline.load_branch_for(&command) {
-                    Ok(false) => self.with_timeline(wall, |timeline| timeline.handle(command)),
-                    Ok(true) => self.waiting.push_front(Command::Time(command)),
+                    Ok(must_wait) if must_wait => self.waiting.push_front(Command::Time(command)),
+                    Ok(_) => self.with_timeline(wall, |timeline| timeline.handle(command)),
                     Err(reason) => self.out.notice(reason),
                 }
             }

@@ -36,27 +36,30 @@ const ROOT_CERTIFICATE: &str = "kube-root-ca.crt";
 /// skipped.
 pub fn of_others(now: Instant, before: Option<&Object>, after: Option<&Object>) -> Option<LogLine> {
     let object = after.or(before)?;
-    let (info, meta) = (object.info(), object.meta());
+    let info = object.info();
+    let meta = object.meta();
     let is_system = meta.namespace.starts_with("kube-") || meta.name == ROOT_CERTIFICATE;
     if is_system || !KINDS.contains(&info.kind) {
         return None;
     }
-    let (kind, key) = (info.kind, Key::of(meta));
+
+    let kind = info.kind;
+    let key = Key::of(meta);
     let (text, warning) = match (before, after) {
         (_, None) => (t!("activity-deleted", kind, name = key), false),
         (None, Some(_)) => (t!("activity-created", kind, name = key), false),
-        (Some(old), Some(new)) => changed(old, new)?,
+        (Some(old), Some(new)) => describe_update(old, new)?,
     };
     Some(LogLine { at: micros(now), text, about: Some(key_of(info, &key)), warning })
 }
 
 /// Describes an update to an object, and returns whether it is a warning.
-fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
+fn describe_update(old: &Object, new: &Object) -> Option<(String, bool)> {
     let kind = new.info().kind;
     let name = Key::of(new.meta());
 
-    let replicas = wanted(new);
-    if wanted(old) != replicas {
+    let replicas = desired_replicas(new);
+    if desired_replicas(old) != replicas {
         return replicas.map(|count| (t!("activity-scaled", kind, name, count), false));
     }
     if let (Some(old), Some(new)) = (template(old), template(new))
@@ -65,28 +68,26 @@ fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
         return Some((t!("activity-image", kind, name, image), false));
     }
 
-    if let (Some(old), Some(new)) = (old.get::<Job>(), new.get::<Job>()) {
-        let has_condition = Job::is_condition_true;
-        let became = |condition| has_condition(new, condition) && !has_condition(old, condition);
+    if let Some((old, new)) = both::<Job>(old, new) {
+        let became =
+            |condition| new.is_condition_true(condition) && !old.is_condition_true(condition);
         if became("Complete") {
             return Some((t!("activity-job-complete", name), false));
         }
         return became("Failed").then(|| (t!("activity-job-failed", name), true));
     }
-    if let (Some(old), Some(new)) = (old.get::<CronJob>(), new.get::<CronJob>())
+    if let Some((old, new)) = both::<CronJob>(old, new)
         && old.status.last_schedule_time != new.status.last_schedule_time
     {
         return Some((t!("activity-cronjob-ran", name), false));
     }
 
-    if let (Some(old), Some(new)) =
-        (old.get::<HorizontalPodAutoscaler>(), new.get::<HorizontalPodAutoscaler>())
+    if let Some((old, new)) = both::<HorizontalPodAutoscaler>(old, new)
         && old.status.desired_replicas != new.status.desired_replicas
     {
         return Some((t!("activity-hpa", kind, name, count = new.status.desired_replicas), false));
     }
-    if let (Some(old), Some(new)) =
-        (old.get::<PersistentVolumeClaim>(), new.get::<PersistentVolumeClaim>())
+    if let Some((old, new)) = both::<PersistentVolumeClaim>(old, new)
         && old.status.phase != new.status.phase
     {
         return Some((
@@ -98,8 +99,13 @@ fn changed(old: &Object, new: &Object) -> Option<(String, bool)> {
     spec_changed(old, new).then(|| (t!("activity-updated", kind, name), false))
 }
 
+/// Returns both versions of an object as a `K`, if that is its kind.
+fn both<'a, K: api::Kind>(old: &'a Object, new: &'a Object) -> Option<(&'a K, &'a K)> {
+    old.get().zip(new.get())
+}
+
 /// Returns the desired replicas of a Deployment or StatefulSet.
-fn wanted(object: &Object) -> Option<i32> {
+fn desired_replicas(object: &Object) -> Option<i32> {
     let deployment = object.get::<Deployment>().and_then(|workload| workload.spec.replicas);
     deployment.or_else(|| object.get::<StatefulSet>()?.spec.replicas)
 }
@@ -115,18 +121,18 @@ fn template(object: &Object) -> Option<&PodSpec> {
 /// Returns the new image of the first container whose image changed.
 fn new_image<'a>(old: &PodSpec, new: &'a PodSpec) -> Option<&'a str> {
     let mut pairs = old.containers.iter().zip(new.containers.iter());
-    pairs.find(|(was, is)| was.image != is.image).map(|(_, is)| is.image.as_str())
+    pairs.find(|(old, new)| old.image != new.image).map(|(_, new)| new.image.as_str())
 }
 
 /// Returns whether an object's spec or data changed. Not every kind has a `generation`.
 fn spec_changed(old: &Object, new: &Object) -> bool {
-    if let (Some(old), Some(new)) = (old.get::<ConfigMap>(), new.get::<ConfigMap>()) {
+    if let Some((old, new)) = both::<ConfigMap>(old, new) {
         return old.data != new.data || old.binary_data != new.binary_data;
     }
-    if let (Some(old), Some(new)) = (old.get::<Secret>(), new.get::<Secret>()) {
+    if let Some((old, new)) = both::<Secret>(old, new) {
         return old.data != new.data;
     }
-    if let (Some(old), Some(new)) = (old.get::<Service>(), new.get::<Service>()) {
+    if let Some((old, new)) = both::<Service>(old, new) {
         return old.spec != new.spec;
     }
     old.meta().generation != new.meta().generation

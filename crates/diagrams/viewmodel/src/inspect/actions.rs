@@ -6,15 +6,15 @@
 pub(super) mod open;
 mod typical;
 
-use api::apps::v1::Deployment;
+use api::apps::v1::{Deployment, ReplicaSet};
 use api::core::v1::{Node, Pod, Service};
 use api::{Kind as _, Object};
+use diagnosis::commands::{patch, quoted, within};
 use i18n::t;
 use protocol::{Action, Fault, Key, UserAction};
 
 use super::Source;
 use super::related::owner;
-use diagnosis::commands::{patch, quoted, within};
 
 /// Returns the actions for an object, most useful first.
 pub fn of(object: &Object, key: &Key, source: &dyn Source) -> Vec<Action> {
@@ -67,7 +67,7 @@ fn deletion_effect(object: &Object, source: &dyn Source) -> String {
         if pod.has_finished() {
             return t!("object-action-delete-ended-effect").into();
         }
-        if !(machine.powered && machine.joined && machine.kubelet) {
+        if !machine.has_connected_kubelet() {
             return t!("object-action-delete-unreachable-effect").into();
         }
     }
@@ -122,12 +122,10 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
         ));
     }
 
-    let set = owner(pod, "ReplicaSet")
-        .and_then(|set| source.object(api::apps::v1::ReplicaSet::INFO, &set));
-    let selector = set
-        .as_ref()
-        .and_then(|set| set.get::<api::apps::v1::ReplicaSet>())
-        .map(|set| &set.spec.selector);
+    // Changing a label of the selector makes the ReplicaSet release the Pod.
+    let set = owner(pod, "ReplicaSet").and_then(|set| source.object(ReplicaSet::INFO, &set));
+    let selector =
+        set.as_ref().and_then(|set| set.get::<ReplicaSet>()).map(|set| &set.spec.selector);
     let label = selector.and_then(|selector| {
         selector.match_labels.iter().find(|(key, _)| *key != "pod-template-hash")
     });
@@ -152,15 +150,15 @@ fn of_pod(pod: &Pod, key: &Key, source: &dyn Source) -> Vec<Action> {
 fn of_deployment(deployment: &Deployment) -> Vec<Action> {
     let name = &deployment.metadata.name;
     let namespace_flag = within(&deployment.metadata.namespace);
-    let wanted = deployment.spec.replicas.unwrap_or(1);
+    let replicas = deployment.spec.replicas.unwrap_or(1);
     let scale =
         |to: i32| format!("kubectl scale deployment {name}{namespace_flag} --replicas={to}");
     let undo =
         || Some(UserAction::Run(format!("kubectl rollout undo deployment {name}{namespace_flag}")));
 
     let mut actions = vec![
-        run(t!("object-action-scale-up"), scale(wanted + 1)),
-        run(t!("object-action-scale-down"), scale((wanted - 1).max(0))),
+        run(t!("object-action-scale-up"), scale(replicas + 1)),
+        run(t!("object-action-scale-down"), scale((replicas - 1).max(0))),
     ];
 
     // kubectl neither restarts a paused Deployment nor rolls it back.
@@ -262,24 +260,26 @@ fn of_node(node: &Node) -> Vec<Action> {
     let name = &node.metadata.name;
     let uncordon = format!("kubectl uncordon {name}");
     let drain = format!("kubectl drain {name} --ignore-daemonsets --delete-emptydir-data --force");
-    let mut out = Vec::new();
+
+    let mut actions = Vec::new();
     if node.spec.unschedulable {
-        out.push(run(t!("object-action-uncordon"), uncordon.clone()));
+        actions.push(run(t!("object-action-uncordon"), uncordon.clone()));
     } else {
-        let expect = t!("object-action-cordon-effect");
-        out.push(destructive(
+        let effect = t!("object-action-cordon-effect");
+        actions.push(destructive(
             t!("object-action-cordon"),
             UserAction::Run(format!("kubectl cordon {name}")),
-            expect,
+            effect,
             Some(UserAction::Run(uncordon.clone())),
         ));
     }
-    let expect = t!("object-action-drain-effect");
-    out.push(destructive(
+
+    let effect = t!("object-action-drain-effect");
+    actions.push(destructive(
         t!("object-action-drain"),
         UserAction::Run(drain),
-        expect,
+        effect,
         Some(UserAction::Run(uncordon)),
     ));
-    out
+    actions
 }

@@ -4,64 +4,69 @@ use api::Object;
 use api::core::v1::{Event, Pod};
 use api::object::{Key as ObjectKey, KindInfo};
 use api::wire::Trigger;
-use base::{Duration, Instant};
+use base::{BTreeSet, Duration, Instant};
 use i18n::t;
 use kubelet::last_message;
 use protocol::{Cause, Key};
 
-use super::seen;
-use super::{Source, Write};
+use super::{Source, Write, last_seen, reporter};
 use crate::changes::micros;
 use crate::item::{key_of, title};
 use crate::messages;
 
 /// The maximum number of causes listed.
 const CAUSES_MAX: usize = 5;
+/// The maximum number of Warning Events among them.
+const WARNINGS_MAX: usize = 2;
 /// The maximum number of writes followed along a causal chain.
 const CHAIN_MAX: usize = 20;
 
 /// Returns the history of an existing object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Cause> {
     let key = ObjectKey::of(object.meta());
-    let mut late = Vec::new();
-    if let Some(pod) = object.get::<Pod>() {
-        late.extend(ended(pod, &key, source));
-    }
-    late.extend(warnings(object, source, !late.is_empty()));
     let writes = source.writes_to(object.info(), &key);
-    late.extend(last_action(object, &writes, source));
-    if let Some(bound) = writes.iter().find(|write| write.verb.starts_with("bind")) {
-        let node = object.get::<Pod>().map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
-        late.push(cause(bound.at, t!("history-scheduled", node), Some(format!("node/{node}"))));
+
+    let mut causes = Vec::new();
+    if let Some(pod) = object.get::<Pod>() {
+        causes.extend(failed_containers(pod, &key, source));
     }
-    let mut out = chain(writes.last(), object, source);
-    base::sort::by_key(&mut late, |cause| std::cmp::Reverse(cause.at));
-    late.truncate(CAUSES_MAX - out.len().min(CAUSES_MAX - 1));
-    late.append(&mut out);
-    late
+    causes.extend(warnings(object, source, !causes.is_empty()));
+    causes.extend(last_action(object, &writes, source));
+    if let Some(binding) = writes.iter().find(|write| write.verb.starts_with("bind")) {
+        let node = object.get::<Pod>().map(|pod| pod.spec.node_name.clone()).unwrap_or_default();
+        causes.push(cause(binding.at, t!("history-scheduled", node), Some(format!("node/{node}"))));
+    }
+    base::sort::by_key(&mut causes, |cause| std::cmp::Reverse(cause.at));
+
+    // The creation is always explained, and so is at least one later event.
+    let creation = chain(writes.last(), object, source);
+    causes.truncate(CAUSES_MAX.saturating_sub(creation.len()).max(1));
+    causes.extend(creation);
+    causes
 }
 
 /// Returns the history of a deleted object: who deleted it, and what replaced it.
 pub fn of_gone(info: &'static KindInfo, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
     let writes = source.writes_to(info, key);
-    let ends: Vec<&Write> = writes.iter().take_while(|write| write.verb != "create").collect();
-    let next = ends.iter().flat_map(|write| source.caused_by(write.revision));
-    let next = next.into_iter().find(|write| write.verb == "create" && write.kind == info);
-    let mut out = Vec::new();
-    if let Some(next) = next {
+    let later_writes: Vec<&Write> =
+        writes.iter().take_while(|write| write.verb != "create").collect();
+
+    let mut causes = Vec::new();
+    let mut effects = later_writes.iter().flat_map(|write| source.caused_by(write.revision));
+    if let Some(next) = effects.find(|write| write.verb == "create" && write.kind == info) {
         let text = t!("history-replaced", actor = who(&next.actor), name = next.key.name);
-        out.push(cause(next.at, text, Some(key_of(info, &next.key))));
+        causes.push(cause(next.at, text, Some(key_of(info, &next.key))));
     }
-    let Some(first) = ends.iter().rfind(|write| write.verb.starts_with("delete")) else {
-        return out;
-    };
-    match first.trigger {
-        Trigger::Command(number) => {
-            out.extend(source.command(number).map(|line| ran(first.at, line)))
+
+    if let Some(deletion) = later_writes.iter().rfind(|write| write.verb.starts_with("delete")) {
+        if let Trigger::Command(number) = deletion.trigger {
+            causes.extend(source.command(number).map(|line| ran(deletion.at, line)));
+        } else {
+            let text = t!("history-deleted", actor = who(&deletion.actor));
+            causes.push(cause(deletion.at, text, None));
         }
-        _ => out.push(cause(first.at, t!("history-deleted", actor = who(&first.actor)), None)),
     }
-    out
+    causes
 }
 
 fn cause(at: Instant, text: String, about: Option<Key>) -> Cause {
@@ -74,59 +79,56 @@ fn ran(at: Instant, line: String) -> Cause {
 
 /// Returns entries for failed containers: the exit code, the last log message and the restart
 /// back-off.
-fn ended(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
-    let mut out = Vec::new();
+fn failed_containers(pod: &Pod, key: &ObjectKey, source: &dyn Source) -> Vec<Cause> {
+    let mut causes = Vec::new();
     for status in pod.statuses() {
         let ended = status.state.terminated.as_deref().or(status.last_state.terminated.as_deref());
         let Some(ended) = ended.filter(|ended| ended.exit_code != 0) else { continue };
         let at = ended.finished_at.map_or(Instant::START, |time| time.instant());
-        let waits =
+
+        // The back-off is dated just after the exit, so that it's sorted first.
+        let waiting =
             status.state.waiting.as_deref().filter(|waiting| waiting.reason == "CrashLoopBackOff");
-        let span = waits.and_then(|waiting| messages::back_off_text(&waiting.message));
+        let span = waiting.and_then(|waiting| messages::back_off_text(&waiting.message));
         if let Some(span) = span {
             let text = t!("history-back-off", span, container = status.name);
-            out.push(cause(at + Duration::millis(1), text, None));
+            causes.push(cause(at + Duration::millis(1), text, None));
         }
+
         let log = source.log_tail(key, &status.name).unwrap_or_default();
         let last_line = last_message(&source.hide_secrets(&log, key)).to_owned();
-        let (container, code) = (&status.name, ended.exit_code);
+        let container = &status.name;
+        let code = ended.exit_code;
         let text = if last_line.is_empty() {
             t!("history-exited", container, code)
         } else {
             t!("history-exited-with-log", container, code)
         };
-        out.push(Cause { said: last_line, ..cause(at, text, None) });
+        causes.push(Cause { said: last_line, ..cause(at, text, None) });
     }
-    out
+    causes
 }
 
-/// Returns the newest Warning for up to two reasons. If `ended` is set, BackOff events are skipped
-/// as redundant.
-fn warnings(object: &Object, source: &dyn Source, ended: bool) -> Vec<Cause> {
+/// Returns the newest Warning for each of the latest reasons. If a failed container is listed, BackOff
+/// events are skipped as redundant.
+fn warnings(object: &Object, source: &dyn Source, has_failed_container: bool) -> Vec<Cause> {
     let mut events = source.events(object);
-    events.retain(|event| event.type_ == "Warning" && !(ended && event.reason == "BackOff"));
-    events.retain(|event| !messages::repeats_waiting_state(&event.message));
-    base::sort::by(&mut events, |a, b| seen(b).cmp(&seen(a)));
-    let mut reasons: Vec<base::Str> = Vec::new();
     events.retain(|event| {
-        !reasons.contains(&event.reason) && {
-            reasons.push(event.reason.clone());
-            true
-        }
+        event.type_ == "Warning" && !(has_failed_container && event.reason == "BackOff")
     });
+    events.retain(|event| !messages::repeats_waiting_state(&event.message));
+    base::sort::by(&mut events, |a, b| last_seen(b).cmp(&last_seen(a)));
+    let mut reasons = BTreeSet::new();
+    events.retain(|event| reasons.insert(event.reason.clone()));
+
     let event_cause = |event: &Event| {
-        let from = if event.source.component.is_empty() {
-            &event.reporting_component
-        } else {
-            &event.source.component
-        };
-        let text = t!("history-warning", actor = who(from));
+        let text = t!("history-warning", actor = who(reporter(event)));
 
         // The Event of a failed probe or hook quotes its output.
         let said = source.hide_secrets(&event.message, &ObjectKey::of(object.meta()));
-        Cause { said, ..cause(seen(event), text, None) }
+        Cause { said, ..cause(last_seen(event), text, None) }
     };
-    events.iter().take(2).map(event_cause).collect()
+    events.iter().take(WARNINGS_MAX).map(event_cause).collect()
 }
 
 /// Returns the injected fault behind the object's state. Without one, returns the latest change that a
@@ -165,12 +167,13 @@ fn chain(first: Option<&Write>, object: &Object, source: &dyn Source) -> Vec<Cau
     let mut write = first.clone();
     let mut has_followed_template = false;
     for _ in 0..CHAIN_MAX {
+        if write.is_restore {
+            let text = t!("history-restored", object = title(write.kind, &write.key));
+            causes.push(cause(write.at, text, Some(key_of(write.kind, &write.key))));
+            return causes;
+        }
+
         match write.trigger {
-            _ if write.is_restore => {
-                let text = t!("history-restored", object = title(write.kind, &write.key));
-                causes.push(cause(write.at, text, Some(key_of(write.kind, &write.key))));
-                return causes;
-            }
             Trigger::Revision(revision) if revision < write.revision => {
                 let Some(earlier) = source.write_at(revision) else { break };
                 write = earlier;

@@ -5,12 +5,12 @@ use api::batch::v1::{CronJob, Job};
 use api::core::v1::{Pod, PodSpec};
 use api::meta::v1::ObjectMeta;
 use api::{Kind as _, Object};
+use diagnosis::commands::within;
 use i18n::t;
 use protocol::ImageDescription;
 
 use super::Source;
 use super::related::owner;
-use diagnosis::commands::within;
 
 const ANNOTATION: &str = "orrery.dev/images";
 
@@ -18,12 +18,19 @@ const ANNOTATION: &str = "orrery.dev/images";
 pub fn of(object: &Object, source: &dyn Source, is_guessed: bool) -> Option<ImageDescription> {
     let workload = workload(object, source);
     let (path, meta, spec) = template(&workload)?;
-    let text = meta.annotations.text(ANNOTATION).map(String::from);
-    let text = text.or_else(|| is_guessed.then(|| example(spec)))?;
-    let (kind, name, namespace) =
-        (workload.info().singular, workload.name(), within(workload.namespace()));
-    let fields = || path.iter().chain(&["metadata", "annotations", ANNOTATION]);
-    let opening: String = fields().map(|field| format!("{{\"{field}\":")).collect();
+    let text = match meta.annotations.text(ANNOTATION) {
+        Some(text) => text.into(),
+        None if is_guessed => example(spec),
+        None => return None,
+    };
+
+    // The page puts the edited text between the two halves of a command that nests it in a patch.
+    let kind = workload.info().singular;
+    let name = workload.name();
+    let namespace = within(workload.namespace());
+    let fields = [path, &["metadata", "annotations", ANNOTATION]].concat();
+    let opening: String = fields.iter().map(|field| format!("{{\"{field}\":")).collect();
+
     let help = if path.is_empty() {
         t!("image-description-help-pod")
     } else {
@@ -33,7 +40,7 @@ pub fn of(object: &Object, source: &dyn Source, is_guessed: bool) -> Option<Imag
         text,
         help: help.into(),
         command_start: format!("kubectl patch {kind} {name}{namespace} -p '{opening}"),
-        command_end: "}".repeat(fields().count()) + "'",
+        command_end: "}".repeat(fields.len()) + "'",
     })
 }
 
@@ -81,16 +88,11 @@ fn example(spec: &PodSpec) -> String {
     let Some(container) = spec.containers.first() else { return String::new() };
     let ports: Vec<String> =
         container.ports.iter().map(|port| port.container_port.to_string()).collect();
-    match (ports.is_empty(), spec.restart_policy.as_str()) {
-        (true, "Never" | "OnFailure") => {
-            format!("{}:\n  runsFor: 30s\n  exitCode: 0\n", container.name)
-        }
-        _ => {
-            let ports = if ports.is_empty() { "8080".into() } else { ports.join(", ") };
-            format!(
-                "{}:\n  listens: [{ports}]\n  startsIn: 5s\n  onSigterm: exit\n",
-                container.name
-            )
-        }
+    let name = &container.name;
+
+    if ports.is_empty() && matches!(spec.restart_policy.as_str(), "Never" | "OnFailure") {
+        return format!("{name}:\n  runsFor: 30s\n  exitCode: 0\n");
     }
+    let ports = if ports.is_empty() { "8080".into() } else { ports.join(", ") };
+    format!("{name}:\n  listens: [{ports}]\n  startsIn: 5s\n  onSigterm: exit\n")
 }

@@ -18,63 +18,74 @@ const EACH_MAX: usize = 12;
 
 /// Returns a link to each related object, labeled with its kind.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Fact> {
-    let namespace = object.namespace();
-    let link = |info: &'static KindInfo, name: &Str| {
-        let scope = if info.namespaced { namespace.clone() } else { Str::new() };
-        linked(info.kind, name.as_str(), key_of(info, &Key::new(scope, name.clone())))
-    };
-    let pod_links = |objects: &[Object]| -> Vec<Fact> {
-        let fact =
-            |pod: &Pod| linked("Pod", short_name(pod), key_of(Pod::INFO, &Key::of(&pod.metadata)));
-        objects.iter().filter_map(Object::get).take(EACH_MAX).map(fact).collect()
-    };
-
     if let Some(pod) = object.get::<Pod>() {
-        let services = source.select(Service::INFO, namespace, &Selector::default());
-        let selects_pod = |service: &&Service| service.selects(&pod.metadata.labels);
-        let selecting =
-            services.iter().filter_map(|service| service.get::<Service>()).filter(selects_pod);
-        let mut facts: Vec<Fact> = selecting
-            .take(EACH_MAX)
-            .map(|service| link(Service::INFO, &service.metadata.name))
-            .collect();
-
-        let mounted = pod.spec.volumes.iter().filter_map(mounted_object);
-        facts.extend(mounted.take(EACH_MAX).map(|(info, name)| link(info, name)));
-        return facts;
+        return of_pod(pod, source);
     }
-
     if let Some(claim) = object.get::<PersistentVolumeClaim>() {
-        let volume = Some(&claim.spec.volume_name).filter(|name| !name.is_empty());
-        let mut facts: Vec<Fact> =
-            volume.map(|name| link(PersistentVolume::INFO, name)).into_iter().collect();
-        facts.extend(users(claim, source).iter().take(EACH_MAX).map(|name| link(Pod::INFO, name)));
-        return facts;
+        return of_claim(claim, source);
     }
-
     if let Some(service) = object.get::<Service>() {
-        if !service.has_pod_selector() {
-            return Vec::new();
-        }
-        let selector = Selector::from_labels(service.spec.selector.iter());
-        return pod_links(&source.select(Pod::INFO, namespace, &selector));
+        return of_service(service, source);
     }
 
-    let mut facts = Vec::new();
-    if object.info().kind == "Deployment" {
-        let name = Key::of(object.meta());
-        let sets = source.select(ReplicaSet::INFO, namespace, &Selector::default());
-        let owned =
-            sets.iter().filter(|set| owner(set.resource(), "Deployment").as_ref() == Some(&name));
-        facts.extend(owned.take(EACH_MAX).map(|set| link(ReplicaSet::INFO, set.name())));
+    match object.info().kind {
+        "Deployment" => {
+            [replica_sets(object, source), pod_links(&pods_of(object, source))].concat()
+        }
+        "ReplicaSet" | "StatefulSet" | "DaemonSet" | "Job" => pod_links(&pods_of(object, source)),
+        _ => Vec::new(),
     }
-    if matches!(
-        object.info().kind,
-        "Deployment" | "ReplicaSet" | "StatefulSet" | "DaemonSet" | "Job"
-    ) {
-        facts.extend(pod_links(&pods_of(object, source)));
+}
+
+/// Returns the Services that select a Pod, and the objects that it mounts.
+fn of_pod(pod: &Pod, source: &dyn Source) -> Vec<Fact> {
+    let namespace = &pod.metadata.namespace;
+    let services = source.select(Service::INFO, namespace, &Selector::default());
+    let services = services.iter().filter_map(Object::get::<Service>);
+    let selecting = services.filter(|service| service.selects(&pod.metadata.labels));
+    let selecting = selecting.map(|service| (Service::INFO, &service.metadata.name)).take(EACH_MAX);
+
+    let mounted = pod.spec.volumes.iter().filter_map(mounted_object).take(EACH_MAX);
+    selecting.chain(mounted).map(|(info, name)| link(info, namespace, name)).collect()
+}
+
+/// Returns a PVC's volume, and the Pods that use it.
+fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    if !claim.spec.volume_name.is_empty() {
+        facts.push(link(PersistentVolume::INFO, "", &claim.spec.volume_name));
+    }
+    for name in users(claim, source).iter().take(EACH_MAX) {
+        facts.push(link(Pod::INFO, &claim.metadata.namespace, name));
     }
     facts
+}
+
+/// Returns the Pods that a Service selects.
+fn of_service(service: &Service, source: &dyn Source) -> Vec<Fact> {
+    if !service.has_pod_selector() {
+        return Vec::new();
+    }
+    let selector = Selector::from_labels(service.spec.selector.iter());
+    pod_links(&source.select(Pod::INFO, &service.metadata.namespace, &selector))
+}
+
+fn replica_sets(deployment: &Object, source: &dyn Source) -> Vec<Fact> {
+    let key = Key::of(deployment.meta());
+    let sets = source.select(ReplicaSet::INFO, &key.namespace, &Selector::default());
+    let owned =
+        sets.iter().filter(|set| owner(set.resource(), "Deployment").as_ref() == Some(&key));
+    owned.take(EACH_MAX).map(|set| link(ReplicaSet::INFO, &key.namespace, set.name())).collect()
+}
+
+fn link(info: &KindInfo, namespace: &str, name: &str) -> Fact {
+    linked(info.kind, name, key_of(info, &Key::new(namespace, name)))
+}
+
+fn pod_links(pods: &[Object]) -> Vec<Fact> {
+    let fact =
+        |pod: &Pod| linked("Pod", short_name(pod), key_of(Pod::INFO, &Key::of(&pod.metadata)));
+    pods.iter().filter_map(Object::get).take(EACH_MAX).map(fact).collect()
 }
 
 /// Returns the kind and name of the PVC, ConfigMap or Secret that a volume mounts.
@@ -96,9 +107,9 @@ pub fn owner(object: &dyn api::Resource, kind: &str) -> Option<Key> {
 }
 
 /// Returns the names of the Pods that use a PVC.
-pub fn users(claim: &PersistentVolumeClaim, source: &dyn Source) -> Vec<base::Str> {
+pub fn users(claim: &PersistentVolumeClaim, source: &dyn Source) -> Vec<Str> {
     let uses_claim = |pod: &Pod| {
-        let mut claims = pod.spec.volumes.iter().flat_map(|it| &it.persistent_volume_claim);
+        let mut claims = pod.spec.volumes.iter().flat_map(|volume| &volume.persistent_volume_claim);
         claims.any(|used| used.claim_name == claim.metadata.name)
     };
 
@@ -112,10 +123,12 @@ pub fn users(claim: &PersistentVolumeClaim, source: &dyn Source) -> Vec<base::St
 /// Returns the Pods that match a workload's `matchLabels`.
 fn pods_of(workload: &Object, source: &dyn Source) -> Vec<Object> {
     let document = workload.to_json();
-    let labels =
-        document.at(&["spec", "selector", "matchLabels"]).into_iter().flat_map(|it| it.fields());
+    let labels = document
+        .at(&["spec", "selector", "matchLabels"])
+        .into_iter()
+        .flat_map(|labels| labels.fields());
     let labels: Vec<_> =
-        labels.filter_map(|(key, value)| Some((key, base::Str::from(value.as_str()?)))).collect();
+        labels.filter_map(|(key, value)| Some((key, Str::from(value.as_str()?)))).collect();
     if labels.is_empty() {
         return Vec::new();
     }

@@ -15,23 +15,23 @@ use crate::status::restarts_text;
 
 /// Returns the summary of an object.
 pub fn of(object: &Object, source: &dyn Source) -> Vec<Section> {
-    let mut out = if let Some(pod) = object.get::<Pod>() {
+    let mut sections = if let Some(pod) = object.get::<Pod>() {
         of_pod(pod)
     } else if let Some(node) = object.get::<Node>() {
         of_node(node, source)
     } else if let Some(deployment) = object.get::<Deployment>() {
         of_deployment(deployment)
     } else if let Some(set) = object.get::<ReplicaSet>() {
-        of_set(set)
+        of_replica_set(set)
     } else if let Some(service) = object.get::<Service>() {
         of_service(service)
     } else {
         Vec::new()
     };
-    out.insert(0, section(t!("inspect-related"), related::of(object, source)));
-    out.push(of_meta(object));
-    out.retain(|section| !section.facts.is_empty());
-    out
+    sections.insert(0, section(t!("inspect-related"), related::of(object, source)));
+    sections.push(of_meta(object));
+    sections.retain(|section| !section.facts.is_empty());
+    sections
 }
 
 fn section(title: &str, facts: Vec<Fact>) -> Section {
@@ -50,11 +50,12 @@ fn of_meta(object: &Object) -> Section {
             None => fact("Owner", words),
         });
     }
+
     if !meta.labels.is_empty() {
         facts.push(fact("Labels", labels(object)));
     }
     if !meta.finalizers.is_empty() {
-        let words: Vec<&str> = meta.finalizers.iter().map(|f| f.as_str()).collect();
+        let words: Vec<&str> = meta.finalizers.iter().map(|name| name.as_str()).collect();
         facts.push(fact("Finalizers", words.join(", ")));
     }
     if let Some(created) = meta.creation_timestamp {
@@ -90,9 +91,10 @@ fn of_pod(pod: &Pod) -> Vec<Section> {
         };
         fact(&container.name, format!("{}: {words}", container.image))
     });
-    let conditions = status.conditions.iter().map(|condition| {
-        fact(&condition.type_, condition_words(&condition.status, &condition.reason))
-    });
+    let conditions = status
+        .conditions
+        .iter()
+        .map(|condition| condition_fact(&condition.type_, &condition.status, &condition.reason));
 
     vec![
         section(t!("inspect-placement"), place),
@@ -104,8 +106,12 @@ fn of_pod(pod: &Pod) -> Vec<Section> {
 /// Describes a container's state, readiness and restarts.
 fn status_words(status: &ContainerStatus) -> String {
     let mut details = vec![container_words(&status.state)];
-    details.extend(status.ready.then(|| t!("inspect-container-ready").to_owned()));
-    details.extend((status.restart_count > 0).then(|| restarts_text(status.restart_count)));
+    if status.ready {
+        details.push(t!("inspect-container-ready").into());
+    }
+    if status.restart_count > 0 {
+        details.push(restarts_text(status.restart_count));
+    }
     details.join(", ")
 }
 
@@ -121,36 +127,40 @@ fn container_words(state: &ContainerState) -> String {
     }
 }
 
-fn condition_words(status: &str, reason: &str) -> String {
-    if reason.is_empty() { status.into() } else { format!("{status}, {reason}") }
+fn condition_fact(name: &str, status: &str, reason: &str) -> Fact {
+    fact(name, if reason.is_empty() { status.into() } else { format!("{status}, {reason}") })
 }
 
 fn of_node(node: &Node, source: &dyn Source) -> Vec<Section> {
     let status = &node.status;
     let machine = source.infra().machine(&node.metadata.name);
-    let word = |yes: bool, on: &str, off: &str| if yes { on.to_owned() } else { off.to_owned() };
-    let mut about = vec![
-        fact("Power", word(machine.powered, t!("inspect-power-on"), t!("inspect-power-off"))),
-        fact("Link", word(machine.joined, t!("inspect-connected"), t!("inspect-partitioned"))),
-    ];
-    about.extend(status.addresses.iter().map(|a| fact(&a.type_, a.address.as_str())));
+    let power = if machine.powered { t!("inspect-power-on") } else { t!("inspect-power-off") };
+    let link = if machine.joined { t!("inspect-connected") } else { t!("inspect-partitioned") };
+
+    let mut about = vec![fact("Power", power), fact("Link", link)];
+    about.extend(status.addresses.iter().map(|entry| fact(&entry.type_, entry.address.as_str())));
     if !node.spec.pod_cidr.is_empty() {
         about.push(fact("Pod CIDR", node.spec.pod_cidr.as_str()));
     }
-    let room = status.allocatable.iter().map(|(name, quantity)| fact(name, quantity.to_string()));
+
+    let allocatable =
+        status.allocatable.iter().map(|(name, quantity)| fact(name, quantity.to_string()));
     let taints = node.spec.taints.iter().map(|taint| fact(&taint.key, taint.effect.as_str()));
-    let conditions =
-        status.conditions.iter().map(|c| fact(&c.type_, condition_words(&c.status, &c.reason)));
+    let conditions = status
+        .conditions
+        .iter()
+        .map(|condition| condition_fact(&condition.type_, &condition.status, &condition.reason));
     vec![
         section(t!("inspect-node"), about),
-        section(t!("inspect-allocatable"), room.collect()),
+        section(t!("inspect-allocatable"), allocatable.collect()),
         section("Taints", taints.collect()),
         section("Conditions", conditions.collect()),
     ]
 }
 
 fn of_deployment(deployment: &Deployment) -> Vec<Section> {
-    let (spec, status) = (&deployment.spec, &deployment.status);
+    let spec = &deployment.spec;
+    let status = &deployment.status;
     let replicas = vec![
         fact("Desired", spec.replicas.unwrap_or(1).to_string()),
         fact("Up to date", status.updated_replicas.to_string()),
@@ -159,13 +169,16 @@ fn of_deployment(deployment: &Deployment) -> Vec<Section> {
         fact("Strategy", spec.strategy.type_.as_str()),
         fact("Selector", pairs(spec.selector.match_labels.iter())),
     ];
-    let conditions =
-        status.conditions.iter().map(|c| fact(&c.type_, condition_words(&c.status, &c.reason)));
+    let conditions = status
+        .conditions
+        .iter()
+        .map(|condition| condition_fact(&condition.type_, &condition.status, &condition.reason));
     vec![section("Replicas", replicas), section("Conditions", conditions.collect())]
 }
 
-fn of_set(set: &ReplicaSet) -> Vec<Section> {
-    let (spec, status) = (&set.spec, &set.status);
+fn of_replica_set(set: &ReplicaSet) -> Vec<Section> {
+    let spec = &set.spec;
+    let status = &set.status;
     let replicas = vec![
         fact("Desired", spec.replicas.unwrap_or(1).to_string()),
         fact("Current", status.replicas.to_string()),
@@ -182,7 +195,7 @@ fn of_service(service: &Service) -> Vec<Section> {
     facts.extend(spec.cluster_ips.iter().map(|ip| fact("Address", ip.as_str())));
     for port in &spec.ports {
         let target =
-            port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
+            port.target_port.as_ref().map_or_else(|| port.port.to_string(), ToString::to_string);
         facts.push(fact("Port", format!("{} {} → {target}", port.port, port.protocol)));
     }
     if !spec.selector.is_empty() {

@@ -3,7 +3,7 @@
 mod states;
 mod workloads;
 
-use api::core::v1::Pod;
+use api::core::v1::{Pod, Service};
 use api::{Kind as _, Object};
 use diagnosis::{Explanation, Severity};
 use protocol::{Answer, StatusIcon};
@@ -21,7 +21,8 @@ pub fn of(object: &Object, source: &dyn Source) -> Answer {
 /// most likely risk.
 pub fn with_problem(object: &Object, source: &dyn Source, problem: Option<&Answer>) -> Answer {
     let explanation = source.diagnose(object);
-    let is_failure = explanation.as_ref().is_some_and(|it| it.severity == Severity::Failure);
+    let is_failure =
+        explanation.as_ref().is_some_and(|explanation| explanation.severity == Severity::Failure);
     let answer = describe(object, source, explanation);
 
     match problem {
@@ -40,7 +41,7 @@ fn describe(object: &Object, source: &dyn Source, explanation: Option<Explanatio
     let is_running = object.get::<Pod>().is_some() && state.mark == StatusIcon::Ready;
     let is_stale = || {
         let machine = object.get::<Pod>().map(|pod| source.infra().machine(&pod.spec.node_name));
-        machine.is_some_and(|machine| !(machine.powered && machine.joined && machine.kubelet))
+        machine.is_some_and(|machine| !machine.has_connected_kubelet())
     };
 
     match explanation.severity {
@@ -61,10 +62,13 @@ fn describe(object: &Object, source: &dyn Source, explanation: Option<Explanatio
 
 fn with_risk(answer: Answer, object: &Object, source: &dyn Source) -> Answer {
     let is_healthy = matches!(answer.mark, StatusIcon::Ready | StatusIcon::Plain);
-    match (is_healthy && answer.why.is_empty()).then(|| source.assess_risks(object)).flatten() {
-        Some(risk) => Answer { why: risk.sentences(), ..answer },
-        None => answer,
+    if is_healthy
+        && answer.why.is_empty()
+        && let Some(risk) = source.assess_risks(object)
+    {
+        return Answer { why: risk.sentences(), ..answer };
     }
+    answer
 }
 
 /// Returns whether an explanation is about an object that was never created.
@@ -74,12 +78,17 @@ fn is_unnamed(explanation: &Explanation) -> bool {
 
 /// Returns the icon of an object with a finding, which never looks healthy.
 fn mark(object: &Object, state: StatusIcon, severity: Severity) -> StatusIcon {
+    if object.meta().deletion_timestamp.is_some() {
+        return StatusIcon::Terminating;
+    }
+    if severity != Severity::Failure {
+        return StatusIcon::Pending;
+    }
+
     match state {
-        _ if object.meta().deletion_timestamp.is_some() => StatusIcon::Terminating,
-        _ if severity != Severity::Failure => StatusIcon::Pending,
         StatusIcon::Ready if object.get::<Pod>().is_some() => StatusIcon::Unknown,
         StatusIcon::Ready | StatusIcon::Plain | StatusIcon::Creating | StatusIcon::Succeeded => {
-            if object.get::<api::core::v1::Service>().is_some() {
+            if object.get::<Service>().is_some() {
                 StatusIcon::NotReady
             } else {
                 StatusIcon::Failed
@@ -92,7 +101,7 @@ fn mark(object: &Object, state: StatusIcon, severity: Severity) -> StatusIcon {
 /// Describes an object that suffers from the problem of another, such as one of its Pods.
 fn about_dependent(state: Answer, explanation: &Explanation, source: &dyn Source) -> Answer {
     let subject = &explanation.subject;
-    let pod = source.object(Pod::INFO, &subject.key).filter(|_| subject.kind == Pod::INFO);
+    let pod = if subject.kind == Pod::INFO { source.object(Pod::INFO, &subject.key) } else { None };
     let name = match pod.as_ref().and_then(Object::get::<Pod>) {
         Some(pod) => short_name(pod),
         None => format!("{} {}", subject.kind.kind, subject.key.name),

@@ -77,6 +77,7 @@ pub struct Start {
     pub over: Option<(Instant, bool)>,
     /// The time at which the Pod first became a ready endpoint, and the Service's name.
     pub listed: Option<(Instant, Str)>,
+    /// The waits with the times at which they began, in order.
     begun: Vec<(Instant, Step)>,
 }
 
@@ -108,7 +109,7 @@ impl Start {
         all
     }
 
-    fn fails(&self, at: Instant) -> bool {
+    fn is_failing_at(&self, at: Instant) -> bool {
         let last = self.begun.iter().rfind(|(begun, _)| *begun <= at);
         matches!(last, Some((_, (Wait::Settings | Wait::Crash, _))))
     }
@@ -152,17 +153,17 @@ impl Starts {
     ) {
         let pod = after.and_then(Object::arc::<Pod>);
         if let Some(old) = before.and_then(Object::get::<Pod>) {
-            self.changed(at, old, pod);
+            self.note_pod_change(at, old, pod);
         } else if let Some(pod) = pod {
-            self.made(at, revision, pod);
+            self.note_new_pod(at, revision, pod);
         } else if let Some(slice) = after.and_then(Object::get::<EndpointSlice>) {
-            self.listed(at, slice);
+            self.note_endpoints(at, slice);
         } else if let Some(claim) = after.and_then(Object::get::<PersistentVolumeClaim>) {
-            self.claimed(at, claim);
+            self.note_claim(at, claim);
         }
     }
 
-    fn made(&mut self, made: Instant, revision: i64, pod: Arc<Pod>) {
+    fn note_new_pod(&mut self, made: Instant, revision: i64, pod: Arc<Pod>) {
         // Skip mirror Pods and Pods that were already running: their startup was not observed.
         let is_mirror = pod.metadata.owner_references.iter().any(|owner| owner.kind == "Node");
         if pod.status.start_time.is_none() && !is_mirror {
@@ -172,13 +173,17 @@ impl Starts {
         }
     }
 
-    fn changed(&mut self, at: Instant, old: &Pod, new: Option<Arc<Pod>>) {
+    fn note_pod_change(&mut self, at: Instant, old: &Pod, new: Option<Arc<Pod>>) {
         let start = self.0.get_mut(&old.metadata.uid);
         let Some(start) = start.filter(|start| start.over.is_none()) else { return };
-        let Some(pod) = new else { return start.over = Some((at, false)) };
-        let well = pod.status.phase == "Succeeded" || pod.is_ready();
-        if well || !pod.is_active() {
-            start.over = Some((at, well));
+        let Some(pod) = new else {
+            start.over = Some((at, false));
+            return;
+        };
+
+        let has_succeeded = pod.status.phase == "Succeeded" || pod.is_ready();
+        if has_succeeded || !pod.is_active() {
+            start.over = Some((at, has_succeeded));
         } else if let Some(step) = waits_for(&pod)
             && waits_for(old).as_ref() != Some(&step)
         {
@@ -187,19 +192,21 @@ impl Starts {
         start.pod = pod;
     }
 
-    fn listed(&mut self, at: Instant, slice: &EndpointSlice) {
+    fn note_endpoints(&mut self, at: Instant, slice: &EndpointSlice) {
         let Some(service) = slice.metadata.labels.get(SERVICE_NAME) else { return };
-        let ready = slice.endpoints.iter().filter(|end| end.is_ready());
-        for pod in ready.filter_map(|end| end.target_ref.as_ref()) {
+        let ready = slice.endpoints.iter().filter(|endpoint| endpoint.is_ready());
+        for pod in ready.filter_map(|endpoint| endpoint.target_ref.as_ref()) {
             if let Some(start) = self.0.get_mut(&pod.uid)
-                && start.over.is_some_and(|(over, well)| well && at.since(over) < LISTED_WITHIN)
+                && start.over.is_some_and(|(over, has_succeeded)| {
+                    has_succeeded && at.since(over) < LISTED_WITHIN
+                })
             {
                 start.listed.get_or_insert_with(|| (at, service.clone()));
             }
         }
     }
 
-    fn claimed(&mut self, at: Instant, claim: &PersistentVolumeClaim) {
+    fn note_claim(&mut self, at: Instant, claim: &PersistentVolumeClaim) {
         let meta = &claim.metadata;
         if claim.status.phase != "Pending" || meta.annotations.get(SELECTED_NODE).is_none() {
             return;
@@ -218,7 +225,7 @@ impl Starts {
         if let Some(start) = self.0.get_mut(&event.involved_object.uid)
             && let Some(step) = wait_of_event(&start.pod, event)
             // A crashing container reports `Pulled` again at every restart.
-            && !(event.reason == "Pulled" && start.fails(at))
+            && !(event.reason == "Pulled" && start.is_failing_at(at))
         {
             start.begin(at, step);
         }
@@ -226,10 +233,12 @@ impl Starts {
 
     /// Evicts startups if there are too many. Those that ended before `since` are not kept for
     /// being slow.
-    pub fn thin(&mut self, now: Instant, since: Instant) {
+    pub fn evict(&mut self, now: Instant, since: Instant) {
         if self.0.len() <= STARTS_MAX {
             return;
         }
+
+        // Put the newest quarter first, and then the slowest of the others.
         let mut all: Vec<(Str, Start)> = std::mem::take(&mut self.0).into_iter().collect();
         base::sort::by_key(&mut all, |(_, start)| Reverse(start.revision));
         base::sort::by_key(&mut all[STARTS_MAX / 4..], |(_, start)| {
@@ -247,37 +256,49 @@ pub fn claims(pod: &Pod) -> impl Iterator<Item = &Str> {
 
 /// Returns what a Pod is waiting for, according to its spec and status.
 fn waits_for(pod: &Pod) -> Option<Step> {
-    let (spec, status) = (&pod.spec, &pod.status);
-    let plain = |wait| Some((wait, Str::new()));
-    if spec.node_name.is_empty() {
-        return plain(match status.conditions.iter().find(|c| c.reason == "Unschedulable") {
-            _ if !spec.scheduling_gates.is_empty() => Wait::Gate,
-            Some(c) if messages::waits_for_claim(&c.message) => Wait::Disk,
-            Some(_) => Wait::Room,
-            None => Wait::Scheduler,
-        });
+    if pod.spec.node_name.is_empty() {
+        return Some((scheduling_wait(pod), Str::new()));
     }
-    let (inits, apps) = (&status.init_container_statuses, &status.container_statuses);
-    let runs = |container: &ContainerStatus| container.state.running.is_some();
-    if let Some(trouble) = inits.iter().chain(apps).find_map(trouble) {
-        return Some(trouble);
+
+    let inits = &pod.status.init_container_statuses;
+    let apps = &pod.status.container_statuses;
+    if let Some(step) = inits.iter().chain(apps).find_map(error_of) {
+        return Some(step);
     }
-    if !apps.is_empty() && apps.iter().all(runs) {
-        let Some(late) = apps.iter().chain(inits).find(|c| !c.ready) else {
-            return plain(Wait::ReadyGate).filter(|_| !spec.readiness_gates.is_empty());
+
+    let is_running = |container: &ContainerStatus| container.state.running.is_some();
+    if !apps.is_empty() && apps.iter().all(is_running) {
+        let Some(unready) = apps.iter().chain(inits).find(|container| !container.ready) else {
+            let has_gates = !pod.spec.readiness_gates.is_empty();
+            return has_gates.then(|| (Wait::ReadyGate, Str::new()));
         };
-        let wait = if late.started == Some(true) { Wait::Readiness } else { Wait::Startup };
-        return Some((wait, late.name.clone()));
+        let wait = if unready.started == Some(true) { Wait::Readiness } else { Wait::Startup };
+        return Some((wait, unready.name.clone()));
     }
-    if let Some(again) = inits.iter().find(|c| runs(c) && c.restart_count > 0) {
-        return Some((Wait::Init, again.name.clone()));
+
+    // Only the first start of a container has an Event of its own.
+    if let Some(restarted) = inits.iter().find(|init| is_running(init) && init.restart_count > 0) {
+        return Some((Wait::Init, restarted.name.clone()));
     }
-    let mounts = status.start_time.is_some() && claims(pod).next().is_some();
-    plain(if mounts { Wait::Mount } else { Wait::Kubelet })
+
+    let is_mounting = pod.status.start_time.is_some() && claims(pod).next().is_some();
+    Some((if is_mounting { Wait::Mount } else { Wait::Kubelet }, Str::new()))
+}
+
+/// Returns why a Pod has no node yet.
+fn scheduling_wait(pod: &Pod) -> Wait {
+    if !pod.spec.scheduling_gates.is_empty() {
+        return Wait::Gate;
+    }
+    match pod.status.conditions.iter().find(|condition| condition.reason == "Unschedulable") {
+        Some(condition) if messages::waits_for_claim(&condition.message) => Wait::Disk,
+        Some(_) => Wait::Room,
+        None => Wait::Scheduler,
+    }
 }
 
 /// Returns the error that prevents a container from running, if any.
-fn trouble(container: &ContainerStatus) -> Option<Step> {
+fn error_of(container: &ContainerStatus) -> Option<Step> {
     let state = &container.state;
     let failed = state.terminated.as_ref().is_some_and(|ended| ended.exit_code != 0);
     match state.waiting.as_ref().map_or("", |waiting| waiting.reason.as_str()) {
@@ -295,9 +316,12 @@ fn wait_of_event(pod: &Pod, event: &Event) -> Option<Step> {
     if matches!(event.reason.as_str(), "FailedMount" | "FailedAttachVolume") {
         return Some((Wait::Mount, Str::new()));
     }
+
+    // A container's field path looks like `spec.containers{web}`.
     let (list, name) = event.involved_object.field_path.strip_suffix('}')?.split_once('{')?;
     let mut all = pod.spec.init_containers.iter().chain(&pod.spec.containers);
     let container = all.find(|container| container.name == name)?;
+
     let wait = match event.reason.as_str() {
         "Pulling" => return Some((Wait::Image, container.image.clone())),
         "Pulled" | "Started" if list == "spec.initContainers" => Wait::Init,

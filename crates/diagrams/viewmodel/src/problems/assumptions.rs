@@ -11,13 +11,13 @@ const LISTED_MAX: usize = 30;
 /// Returns the first assumptions, and the number of the others.
 pub(super) fn notes(facts: &dyn Facts) -> (Vec<AssumptionNote>, u32) {
     let all = facts.assumptions();
-    let notes = all.iter().take(LISTED_MAX).map(|one| AssumptionNote {
-        key: key_of(one.kind, &one.key),
-        object: match one.key.namespace.as_str() {
-            "default" => format!("{} {}", one.kind.kind, one.key.name),
-            _ => format!("{} {}", one.kind.kind, one.key),
+    let notes = all.iter().take(LISTED_MAX).map(|assumption| AssumptionNote {
+        key: key_of(assumption.kind, &assumption.key),
+        object: match assumption.key.namespace.as_str() {
+            "default" => format!("{} {}", assumption.kind.kind, assumption.key.name),
+            _ => format!("{} {}", assumption.kind.kind, assumption.key),
         },
-        text: one.message.to_string(),
+        text: assumption.message.to_string(),
     });
     (notes.collect(), all.len().saturating_sub(LISTED_MAX) as u32)
 }

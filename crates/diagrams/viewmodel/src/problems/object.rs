@@ -25,7 +25,8 @@ impl Problems {
     pub fn of_object(&self, world: &World, facts: &dyn Facts, key: &str) -> Option<ObjectProblem> {
         let (involvement, rank) = self.closest(world, key)?;
         let problem = &self.index.all()[rank];
-        let (text, why) = (problem.sentence(), self.cause(world, facts, rank));
+        let text = problem.sentence();
+        let why = self.cause(world, facts, rank);
 
         Some(ObjectProblem {
             answer: Answer { mark: problem.mark, text, why, ..Answer::default() },

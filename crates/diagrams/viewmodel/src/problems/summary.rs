@@ -1,6 +1,7 @@
 //! The rule that all diagrams of objects share: if the subject or anything drawn has a problem, the
 //! summary is that problem. An empty diagram has the problem that an object of its kind is missing.
 
+use api::Object;
 use api::core::v1::Pod;
 use api::object::Key;
 use diagnosis::FieldRef;
@@ -55,12 +56,18 @@ impl Problems {
             help.clone_from(&own.help);
         }
         if help.is_empty() && has_buttons {
-            help.extend(problem.evidence.as_ref().and_then(|it| it.get::<Pod>()).map(next_step));
+            help.extend(problem.evidence.as_ref().and_then(Object::get::<Pod>).map(next_step));
         }
 
-        let (text, counts) = (problem.sentence(), own.counts.clone());
-        let key = Some(target_key(&problem.target));
-        Some(Answer { mark: problem.mark, text, why, problem: key, help, counts, example: None })
+        Some(Answer {
+            mark: problem.mark,
+            text: problem.sentence(),
+            why,
+            problem: Some(target_key(&problem.target)),
+            help,
+            counts: own.counts.clone(),
+            example: None,
+        })
     }
 
     /// Returns a problem's cause, or an empty string if it isn't known.
@@ -98,9 +105,13 @@ impl Problems {
                 let kind = missing.kind.kind;
                 kinds.contains(&kind) && cx.world.object(kind, &missing.key).is_none()
             })?;
-            let (text, why) = (problem.sentence_about(missing), listed.cause.clone());
-            let key = Some(listed.key.clone());
-            Some(Answer { mark: problem.mark, text, why, problem: key, ..Answer::default() })
+            Some(Answer {
+                mark: problem.mark,
+                text: problem.sentence_about(missing),
+                why: listed.cause.clone(),
+                problem: Some(listed.key.clone()),
+                ..Answer::default()
+            })
         })
     }
 

@@ -68,14 +68,14 @@ fn parse_duration(cell: &str) -> Option<i64> {
 
 type Entry = (SortValue, Key);
 
-fn compare(a: &Entry, b: &Entry) -> Ordering {
-    let by_value = match (&a.0, &b.0) {
+fn compare((a_value, a_key): &Entry, (b_value, b_key): &Entry) -> Ordering {
+    let by_value = match (a_value, b_value) {
         (SortValue::Number(a), SortValue::Number(b)) => a.cmp(b),
         (SortValue::Number(_), SortValue::Text(_)) => Ordering::Less,
         (SortValue::Text(_), SortValue::Number(_)) => Ordering::Greater,
         (SortValue::Text(a), SortValue::Text(b)) => counted(a, b),
     };
-    by_value.then_with(|| a.1.cmp(&b.1))
+    by_value.then_with(|| a_key.cmp(b_key))
 }
 
 /// The keys of a table's rows, in ascending order of their values.

@@ -37,31 +37,35 @@ impl Addresses {
 
     fn of(world: &World, subject: &Subject) -> Addresses {
         let service = (subject.kind == "Service").then(|| subject.key.clone());
-        let mut all = Addresses { service, ..Addresses::default() };
-        let Some(object) = world.object(subject.kind, &subject.key) else { return all };
+        let mut addresses = Addresses { service, ..Addresses::default() };
+        let Some(object) = world.object(subject.kind, &subject.key) else { return addresses };
 
         if let Some(service) = object.get::<Service>() {
             let balancers = service.status.load_balancer.ingress.iter();
-            all.hosts.extend(balancers.flat_map(|it| [it.ip.clone(), it.hostname.clone()]));
-            all.hosts.push(service.spec.cluster_ip.clone());
+            addresses
+                .hosts
+                .extend(balancers.flat_map(|entry| [entry.ip.clone(), entry.hostname.clone()]));
+            addresses.hosts.push(service.spec.cluster_ip.clone());
             let ports = service.spec.ports.iter().filter(|port| port.node_port != 0);
-            all.node_ports.extend(ports.map(|port| port.node_port.to_string()));
+            addresses.node_ports.extend(ports.map(|port| port.node_port.to_string()));
         } else if let Some(ingress) = object.get::<Ingress>() {
-            all.hosts.extend(ingress.spec.rules.iter().map(|rule| rule.host.clone()));
+            addresses.hosts.extend(ingress.spec.rules.iter().map(|rule| rule.host.clone()));
             // Ingresses share their controller's address, which serves the rules without a host.
-            if all.hosts.is_empty() || all.hosts.iter().any(|host| host.is_empty()) {
+            if addresses.hosts.is_empty() || addresses.hosts.iter().any(|host| host.is_empty()) {
                 let balancers = ingress.status.load_balancer.ingress.iter();
-                all.hosts.extend(balancers.flat_map(|it| [it.ip.clone(), it.hostname.clone()]));
+                addresses
+                    .hosts
+                    .extend(balancers.flat_map(|entry| [entry.ip.clone(), entry.hostname.clone()]));
             }
         } else if let Some(pod) = object.get::<Pod>().filter(|pod| !pod.spec.host_network) {
-            all.hosts.push(pod.status.pod_ip.clone());
+            addresses.hosts.push(pod.status.pod_ip.clone());
         } else if subject.kind == "HTTPRoute" {
             let route = object.to_json();
             let names = route.at(&["spec", "hostnames"]).into_iter().flat_map(Json::items);
-            all.hosts.extend(names.filter_map(Json::as_str).map(Str::from));
+            addresses.hosts.extend(names.filter_map(Json::as_str).map(Str::from));
         }
-        all.hosts.retain(|host| !host.is_empty());
-        all
+        addresses.hosts.retain(|host| !host.is_empty());
+        addresses
     }
 
     /// Returns whether a URL has one of the addresses, for a client in `namespace`.

@@ -35,13 +35,14 @@ pub struct Family<'a> {
 impl<'a> Family<'a> {
     pub fn of(world: &'a World, subject: &'a Subject) -> Family<'a> {
         let mut near = with_references(world, subject);
-        let namespace = near.iter().map(|it| &it.key.namespace).find(|name| !name.is_empty());
+        let namespace =
+            near.iter().map(|object| &object.key.namespace).find(|name| !name.is_empty());
         let mut pods: Vec<&Pod> = match subject.kind {
             "Pod" => world.get(&subject.key).into_iter().collect(),
             _ => {
                 let all = namespace.into_iter().flat_map(|name| world.within::<Pod>(name));
                 let all = all.take(SCANNED_MAX).map(|(_, pod)| pod);
-                all.filter(|pod| near.iter().any(|it| concerns(world, it, pod)))
+                all.filter(|pod| near.iter().any(|object| concerns(world, object, pod)))
                     .take(COMPARED_MAX)
                     .collect()
             }
@@ -74,9 +75,12 @@ impl<'a> Family<'a> {
             _ => {
                 let keys = self.world.keys(kind).take(SCANNED_MAX);
                 let all = keys.map(|key| Subject { kind, key: key.clone() });
-                let related =
-                    all.filter_map(|it| Some((self.distance(&it)?, it.key.name != *name, it)));
-                related.min()?.2
+                // Among equally close relatives, prefer the one with the subject's name.
+                let related = all.filter_map(|object| {
+                    Some((self.distance(&object)?, object.key.name != *name, object))
+                });
+                let (.., nearest) = related.min()?;
+                nearest
             }
         };
         self.world.contains(&found).then_some(found)
@@ -110,7 +114,8 @@ impl<'a> Family<'a> {
         if referenced.contains(self.subject) {
             return Some(0);
         }
-        let is_shared = |pod: &&Pod| referenced.iter().any(|it| concerns(self.world, it, pod));
+        let is_shared =
+            |pod: &&Pod| referenced.iter().any(|object| concerns(self.world, object, pod));
         if let Some(index) = self.pods.iter().position(is_shared) {
             return Some(1 + index);
         }
@@ -140,13 +145,12 @@ pub fn concerns(world: &World, object: &Subject, pod: &Pod) -> bool {
         "NetworkPolicy" => world
             .get::<NetworkPolicy>(key)
             .and_then(|policy| Selector::of(&policy.spec.pod_selector).ok())
-            .is_some_and(|selector| {
-                selector.matches(|name| labels.get(name).map(|it| it.as_str()))
-            }),
+            .is_some_and(|selector| selector.matches(|name| labels.text(name))),
         "ConfigMap" | "Secret" => refers_to(pod, object),
         "ServiceAccount" => pod.spec.service_account_name == key.name,
         "PersistentVolumeClaim" => {
-            let mut claims = pod.spec.volumes.iter().flat_map(|it| &it.persistent_volume_claim);
+            let mut claims =
+                pod.spec.volumes.iter().flat_map(|volume| &volume.persistent_volume_claim);
             claims.any(|claim| claim.claim_name == key.name)
         }
         _ => lineage(world, &Subject { kind: "Pod", key: Key::of(&pod.metadata) }).contains(object),
@@ -161,7 +165,9 @@ pub(super) fn with_references(world: &World, subject: &Subject) -> Vec<Subject> 
 
     if matches!(subject.kind, "Ingress" | "HTTPRoute") {
         let backends = diagnosis::backends(object, &object.to_json());
-        all.extend(backends.into_iter().map(|it| Subject { kind: "Service", key: it.service }));
+        all.extend(
+            backends.into_iter().map(|backend| Subject { kind: "Service", key: backend.service }),
+        );
     }
     if let Some(ingress) = object.get::<Ingress>() {
         all.extend(ingress.spec.tls.iter().map(|tls| named("Secret", namespace, &tls.secret_name)));
@@ -170,7 +176,9 @@ pub(super) fn with_references(world: &World, subject: &Subject) -> Vec<Subject> 
         all.extend(of_kind(&target.kind, namespace, &target.name));
     } else if let Some(volume) = object.get::<PersistentVolume>() {
         let claim = volume.spec.claim_ref.as_ref();
-        all.extend(claim.map(|it| named("PersistentVolumeClaim", &it.namespace, &it.name)));
+        all.extend(
+            claim.map(|claim| named("PersistentVolumeClaim", &claim.namespace, &claim.name)),
+        );
     } else if subject.kind == "Gateway" {
         for (key, route) in world.all_of("HTTPRoute").take(SCANNED_MAX) {
             if has_parent(&route.to_json(), &key.namespace, &subject.key) {
@@ -182,11 +190,16 @@ pub(super) fn with_references(world: &World, subject: &Subject) -> Vec<Subject> 
         }
     }
 
-    let local = object.get::<RoleBinding>().map(|it| (&it.role_ref, &it.subjects));
-    let global = object.get::<ClusterRoleBinding>().map(|it| (&it.role_ref, &it.subjects));
+    let local = object.get::<RoleBinding>().map(|binding| (&binding.role_ref, &binding.subjects));
+    let global =
+        object.get::<ClusterRoleBinding>().map(|binding| (&binding.role_ref, &binding.subjects));
     if let Some((role, accounts)) = local.or(global) {
         all.extend(of_kind(&role.kind, namespace, &role.name));
-        all.extend(accounts.iter().filter_map(|it| of_kind(&it.kind, &it.namespace, &it.name)));
+        all.extend(
+            accounts
+                .iter()
+                .filter_map(|account| of_kind(&account.kind, &account.namespace, &account.name)),
+        );
     }
     all
 }

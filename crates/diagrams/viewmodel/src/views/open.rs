@@ -1,5 +1,7 @@
 //! A subscribed diagram, and the object that it shows as the subject and the cluster change.
 
+use api::apps::v1::Deployment;
+use api::core::v1::Pod;
 use base::Instant;
 use protocol::{Answer, GridOptions, View};
 
@@ -10,6 +12,11 @@ use crate::examples;
 use crate::item::key_of_subject;
 use crate::subject::{self, Resolution, Showing};
 use crate::world::{ChangedObject, World};
+
+/// A namespace with fewer Pods doesn't replace the first one as the default.
+const APPLICATION_PODS_MIN: usize = 8;
+/// The most Pods of a namespace that are counted to choose that default.
+const COUNTED_PODS_MAX: usize = 1_000;
 
 /// A subscribed diagram.
 pub(super) struct Open {
@@ -25,15 +32,19 @@ pub(super) struct Open {
     /// The result of [`subject::stand_ins`], until the subject or any object changes.
     stand_ins: Option<Vec<protocol::Key>>,
     pub grid_options: GridOptions,
+    /// The object that is drawn. Its kind is empty if there is none.
     pub about: Subject,
     /// When `wanted` was last known to exist.
     wanted_seen: Option<Instant>,
     /// Set while `wanted` doesn't exist.
     pub absence: Option<Absence>,
+    /// The summary that the page has.
     pub answer: Option<Answer>,
+    /// Whether the next frame has to draw the diagram again.
     pub dirty: bool,
     /// Whether any object has changed since the last drawing, even one that triggers no redraw.
     pub is_behind: bool,
+    /// The virtual time of the last drawing.
     pub drawn: Instant,
 }
 
@@ -149,16 +160,19 @@ impl Open {
             self.wanted_seen = Some(now);
         }
 
-        let absent = self
-            .wanted
-            .clone()
-            .filter(|asked| fitting.is_none() && self.entry.about.contains(&asked.kind));
-        // In the past, the object may not have been created yet.
-        let was_seen = self.wanted_seen.is_some_and(|seen| seen <= now);
         // An example that is on its way, or was undone, leaves the diagram to its offer.
-        let absent = absent.filter(|asked| !examples::is_example(self.entry.view, asked));
-        let absence =
-            absent.as_ref().map(|_| if was_seen { Absence::Deleted } else { Absence::Missing });
+        let mut absent = None;
+        let mut absence = None;
+        if fitting.is_none()
+            && let Some(wanted) = &self.wanted
+            && self.entry.about.contains(&wanted.kind)
+            && !examples::is_example(self.entry.view, wanted)
+        {
+            // In the past, the object may not have been created yet.
+            let was_seen = self.wanted_seen.is_some_and(|seen| seen <= now);
+            absence = Some(if was_seen { Absence::Deleted } else { Absence::Missing });
+            absent = Some(wanted.clone());
+        }
 
         let about = fitting.or(absent).or_else(|| self.fallback(world, list)).unwrap_or_default();
         if about != self.about || absence != self.absence {
@@ -201,19 +215,25 @@ fn largest(world: &World, list: &[Subject]) -> Option<Subject> {
     if let Some(settings) = settings_shown(world, list) {
         return Some(settings.clone());
     }
-    type Deployment = api::apps::v1::Deployment;
-    /// A namespace with fewer Pods doesn't replace the first one as the default.
-    const APPLICATION_PODS: usize = 8;
-    let size = |subject: &Subject| {
-        if subject.kind == "Namespace" && !subject.key.name.starts_with("kube-") {
-            let pods = world.within::<api::core::v1::Pod>(&subject.key.name).take(1_000).count();
-            return if pods < APPLICATION_PODS { 0 } else { pods as i32 };
-        }
-        let deployment = world.get::<Deployment>(&subject.key);
-        let deployment = deployment.filter(|_| subject.kind == "Deployment");
-        deployment.and_then(|deployment| deployment.spec.replicas).unwrap_or(0)
-    };
+
+    // Of equal maxima, `max_by_key` returns the last, so the list is reversed.
     let others = list.iter().filter(|subject| !subject.key.namespace.starts_with("kube-"));
-    let best = others.rev().max_by_key(|subject| (system_rank(world, subject) == 0, size(subject)));
+    let best =
+        others.rev().max_by_key(|subject| (system_rank(world, subject) == 0, size(world, subject)));
     best.or_else(|| list.first()).cloned()
+}
+
+/// Returns the Pods of a Deployment or of an application's namespace, and 0 for anything else.
+fn size(world: &World, subject: &Subject) -> i32 {
+    match subject.kind {
+        "Namespace" if !subject.key.name.starts_with("kube-") => {
+            let pods = world.within::<Pod>(&subject.key.name).take(COUNTED_PODS_MAX).count();
+            if pods < APPLICATION_PODS_MIN { 0 } else { pods as i32 }
+        }
+        "Deployment" => {
+            let deployment = world.get::<Deployment>(&subject.key);
+            deployment.and_then(|deployment| deployment.spec.replicas).unwrap_or(0)
+        }
+        _ => 0,
+    }
 }

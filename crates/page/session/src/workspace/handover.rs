@@ -23,6 +23,7 @@ impl Workspace {
         super::examples::log_examples(line, run.cluster_mut());
         self.reconcile(run);
 
+        // The run's own files get their drafts at once. The user's wait for a trial that reads them.
         let reach = Reach::of(line, run.cluster());
         let mut notices = Vec::new();
         for draft in self.editor.drafts.clone() {
@@ -38,6 +39,7 @@ impl Workspace {
         }
         notices.extend(self.hand_over_private(line, Some(Input::Terminal(line.into())), run));
 
+        // A command that applies an edited file counts like the editor's Apply.
         if line.split_whitespace().any(|word| APPLYING_VERBS.contains(&word)) {
             for tab in self.editor.tabs.clone() {
                 let is_on_disk = self.draft(&tab.path).is_none_or(|draft| draft.is_written);

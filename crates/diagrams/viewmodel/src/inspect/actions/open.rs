@@ -11,58 +11,63 @@ const ADDRESSES_MAX: usize = 6;
 
 /// Returns one action for each address at which the object can be reached.
 pub fn of(object: &Object) -> Vec<Action> {
-    let mut addresses = match (object.get(), object.get()) {
-        (Some(service), _) => of_service(service),
-        (_, Some(ingress)) => of_ingress(ingress),
-        _ if object.info().kind == "HTTPRoute" => of_route(&object.to_json()),
-        _ => Vec::new(),
+    let mut addresses = if let Some(service) = object.get::<Service>() {
+        of_service(service)
+    } else if let Some(ingress) = object.get::<Ingress>() {
+        of_ingress(ingress)
+    } else if object.info().kind == "HTTPRoute" {
+        of_route(&object.to_json())
+    } else {
+        Vec::new()
     };
     addresses.dedup();
     addresses.truncate(ADDRESSES_MAX);
-    let is_single = addresses.len() == 1;
-    let action = |address: String| Action {
-        label: match is_single {
-            true => t!("object-action-open").into(),
-            false => t!("object-action-open-address", address),
-        },
-        deed: UserAction::Open(match address.ends_with(":443") {
-            true => format!("https://{address}"),
-            false => format!("http://{address}"),
-        }),
-        expect: String::new(),
-        undo: None,
-        only_prints: false,
-    };
-    addresses.into_iter().map(action).collect()
+
+    let mut actions = Vec::new();
+    for address in &addresses {
+        let label = if addresses.len() == 1 {
+            t!("object-action-open").into()
+        } else {
+            t!("object-action-open-address", address)
+        };
+        let scheme = if address.ends_with(":443") { "https" } else { "http" };
+        let deed = UserAction::Open(format!("{scheme}://{address}"));
+        actions.push(Action { label, deed, expect: String::new(), undo: None, only_prints: false });
+    }
+    actions
 }
 
 fn of_service(service: &Service) -> Vec<String> {
     let meta = &service.metadata;
     let external = service.status.load_balancer.ingress.first();
-    let host = match external.map(|at| if at.ip.is_empty() { &at.hostname } else { &at.ip }) {
-        Some(address) => address.to_string(),
-        None if meta.namespace == "default" => meta.name.to_string(),
-        None => format!("{}.{}", meta.name, meta.namespace),
-    };
+    let host =
+        match external.map(|entry| if entry.ip.is_empty() { &entry.hostname } else { &entry.ip }) {
+            Some(address) => address.to_string(),
+            None if meta.namespace == "default" => meta.name.to_string(),
+            None => format!("{}.{}", meta.name, meta.namespace),
+        };
+
     let ports = service.spec.ports.iter().filter(|port| port.protocol == "TCP");
     ports
-        .map(|at| if at.port == 80 { host.clone() } else { format!("{host}:{}", at.port) })
+        .map(|port| if port.port == 80 { host.clone() } else { format!("{host}:{}", port.port) })
         .collect()
 }
 
 fn of_ingress(ingress: &Ingress) -> Vec<String> {
-    let entry = ingress.status.load_balancer.ingress.first();
-    let entry = entry.map_or("", |at| if at.ip.is_empty() { &at.hostname } else { &at.ip });
-    let mut all = Vec::new();
+    let external = ingress.status.load_balancer.ingress.first();
+    let external =
+        external.map_or("", |entry| if entry.ip.is_empty() { &entry.hostname } else { &entry.ip });
+
+    let mut addresses = Vec::new();
     for rule in &ingress.spec.rules {
-        let host = if rule.host.is_empty() { entry } else { &rule.host };
+        let host = if rule.host.is_empty() { external } else { &rule.host };
         let paths = rule.http.iter().flat_map(|http| &http.paths);
-        all.extend(paths.filter_map(|path| address(host, &path.path)));
+        addresses.extend(paths.filter_map(|path| address(host, &path.path)));
     }
-    if all.is_empty() {
-        all.extend(address(entry, "/"));
+    if addresses.is_empty() {
+        addresses.extend(address(external, "/"));
     }
-    all
+    addresses
 }
 
 fn of_route(route: &Json) -> Vec<String> {

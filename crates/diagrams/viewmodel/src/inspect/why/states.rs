@@ -13,9 +13,12 @@ use protocol::{Answer, StatusIcon};
 
 use super::says;
 use crate::inspect::related::users;
-use crate::inspect::{Source, seen};
+use crate::inspect::{Source, last_seen};
 use crate::item::short_name;
 use crate::status::pod_state;
+
+/// The default of `terminationGracePeriodSeconds`.
+const GRACE_SECONDS_DEFAULT: i64 = 30;
 
 /// Describes an object's state. The answer is empty for a kind that has none.
 pub fn of(object: &Object, source: &dyn Source) -> Answer {
@@ -41,16 +44,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Answer {
     } else if let Some(claim) = object.get::<PersistentVolumeClaim>() {
         of_claim(claim, source)
     } else if let Some(volume) = object.get::<PersistentVolume>() {
-        match volume.spec.claim_ref.as_ref().filter(|_| volume.status.phase == "Bound") {
-            Some(claim) => says(
-                StatusIcon::Ready,
-                t!("why-storage-pv-bound", claim = format!("{}/{}", claim.namespace, claim.name)),
-            ),
-            None if volume.spec.claim_ref.is_none() => {
-                says(StatusIcon::Plain, t!("why-storage-pv-available"))
-            }
-            None => says(StatusIcon::Plain, format!("{}.", volume.status.phase)),
-        }
+        of_volume(volume)
     } else if object.get::<ConfigMap>().is_some() || object.get::<Secret>().is_some() {
         of_configuration(object, source)
     } else {
@@ -66,7 +60,7 @@ fn of_pod(object: &Object, pod: &Pod, source: &dyn Source) -> Answer {
         PodState::Terminating => {
             t!(
                 "why-pod-terminating",
-                grace = pod.metadata.deletion_grace_period_seconds.unwrap_or(30)
+                grace = pod.metadata.deletion_grace_period_seconds.unwrap_or(GRACE_SECONDS_DEFAULT)
             )
         }
         PodState::Succeeded => t!("why-pod-succeeded").into(),
@@ -82,10 +76,11 @@ fn of_pod(object: &Object, pod: &Pod, source: &dyn Source) -> Answer {
         PodState::NotReady => t!("why-pod-not-ready").into(),
         PodState::Ready => return of_ready_pod(pod),
         PodState::Creating => {
-            let newest = source.events(object).into_iter().max_by_key(seen);
-            match newest.is_some_and(|event| event.reason == "Pulling") {
-                true => t!("why-pod-pulling", node),
-                false => t!("why-pod-creating", node),
+            let newest = source.events(object).into_iter().max_by_key(last_seen);
+            if newest.is_some_and(|event| event.reason == "Pulling") {
+                t!("why-pod-pulling", node)
+            } else {
+                t!("why-pod-creating", node)
             }
         }
         PodState::Failing | PodState::Unknown => format!("{}.", state.word),
@@ -99,13 +94,13 @@ fn of_ready_pod(pod: &Pod) -> Answer {
     let restarts: i32 = statuses.iter().map(|status| status.restart_count).sum();
     let last = statuses.iter().find_map(|status| status.last_state.terminated.as_deref());
 
-    let why = last
-        .filter(|_| restarts > 0)
-        .map(|it| t!("why-pod-restarted", restarts, code = it.exit_code));
-    Answer {
-        why: why.unwrap_or_default(),
-        ..says(StatusIcon::Ready, t!("why-pod-ready", node = pod.spec.node_name))
+    let mut answer = says(StatusIcon::Ready, t!("why-pod-ready", node = pod.spec.node_name));
+    if restarts > 0
+        && let Some(last) = last
+    {
+        answer.why = t!("why-pod-restarted", restarts, code = last.exit_code);
     }
+    answer
 }
 
 fn of_service(service: &Service, source: &dyn Source) -> Answer {
@@ -142,6 +137,18 @@ fn of_service(service: &Service, source: &dyn Source) -> Answer {
     }
 }
 
+fn of_volume(volume: &PersistentVolume) -> Answer {
+    let Some(claim) = &volume.spec.claim_ref else {
+        return says(StatusIcon::Plain, t!("why-storage-pv-available"));
+    };
+    if volume.status.phase != "Bound" {
+        return says(StatusIcon::Plain, format!("{}.", volume.status.phase));
+    }
+
+    let claim = format!("{}/{}", claim.namespace, claim.name);
+    says(StatusIcon::Ready, t!("why-storage-pv-bound", claim))
+}
+
 fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     if claim.status.phase == "Bound" {
         return says(
@@ -159,10 +166,11 @@ fn of_claim(claim: &PersistentVolumeClaim, source: &dyn Source) -> Answer {
     };
     let binds_late = class
         .get::<StorageClass>()
-        .is_some_and(|it| it.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"));
-    match binds_late && users(claim, source).is_empty() {
-        true => says(StatusIcon::Pending, t!("why-storage-first-consumer")),
-        false => says(StatusIcon::Creating, t!("why-storage-provisioning", class = name)),
+        .is_some_and(|class| class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer"));
+    if binds_late && users(claim, source).is_empty() {
+        says(StatusIcon::Pending, t!("why-storage-first-consumer"))
+    } else {
+        says(StatusIcon::Creating, t!("why-storage-provisioning", class = name))
     }
 }
 
@@ -184,20 +192,17 @@ fn of_configuration(object: &Object, source: &dyn Source) -> Answer {
 
 /// Returns whether a Pod takes environment variables from this ConfigMap or Secret.
 fn reads(pod: &Pod, object: &Object) -> bool {
-    let secret = object.get::<Secret>().is_some();
-    let is_named = |name: &base::Str| name == object.name();
-    pod.spec.init_containers.iter().chain(&pod.spec.containers).any(|container| {
-        let all = container.env_from.iter().any(|from| match secret {
-            true => from.secret_ref.as_ref().is_some_and(|r| is_named(&r.name)),
-            false => from.config_map_ref.as_ref().is_some_and(|r| is_named(&r.name)),
-        });
-        let single =
-            container.env.iter().filter_map(|env| env.value_from.as_ref()).any(
-                |from| match secret {
-                    true => from.secret_key_ref.as_ref().is_some_and(|r| is_named(&r.name)),
-                    false => from.config_map_key_ref.as_ref().is_some_and(|r| is_named(&r.name)),
-                },
-            );
-        all || single
-    })
+    let containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
+    let mut whole = containers.clone().flat_map(|container| &container.env_from);
+    let variables = containers.flat_map(|container| &container.env);
+    let mut keys = variables.filter_map(|variable| variable.value_from.as_ref());
+
+    let name = Some(object.name());
+    if object.get::<Secret>().is_some() {
+        whole.any(|from| from.secret_ref.as_ref().map(|secret| &secret.name) == name)
+            || keys.any(|from| from.secret_key_ref.as_ref().map(|key| &key.name) == name)
+    } else {
+        whole.any(|from| from.config_map_ref.as_ref().map(|map| &map.name) == name)
+            || keys.any(|from| from.config_map_key_ref.as_ref().map(|key| &key.name) == name)
+    }
 }

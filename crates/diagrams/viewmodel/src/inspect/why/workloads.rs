@@ -20,9 +20,11 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         return None;
     }
 
-    let (objects, now) = (source.objects(), source.now());
+    let objects = source.objects();
+    let now = source.now();
     if let Some(workload) = Workload::of(objects, object, now) {
-        let is_revision = object.meta().controller().is_some_and(|it| it.kind == "Deployment");
+        let is_revision =
+            object.meta().controller().is_some_and(|owner| owner.kind == "Deployment");
         if is_revision && workload.state == WorkloadState::Empty {
             return Some(says(StatusIcon::Plain, t!("why-workload-old-revision")));
         }
@@ -34,11 +36,12 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
             return Some(answer);
         }
 
-        let (name, place) = (object.name(), within(object.namespace()));
+        let name = object.name();
+        let namespace_flag = within(object.namespace());
         let job = unused_job_name(&Key::of(object.meta()), &|job| {
             source.object(Job::INFO, job).is_some()
         });
-        let line = format!("kubectl create job {job} --from=cronjob/{name}{place}");
+        let line = format!("kubectl create job {job} --from=cronjob/{name}{namespace_flag}");
         return Some(suggests(answer, t!("why-workload-cronjob-run-now"), line));
     }
     if let Some(job) = JobVerdict::of(objects, object) {
