@@ -29,7 +29,7 @@ use crate::page::{
     Sizes, Tab, TourState, window_size,
 };
 use crate::platform::dom::found;
-use crate::platform::focus::{focus, focus_now};
+use crate::platform::focus::{PROMPT, focus, focus_now};
 use crate::platform::{deferred, menus};
 use crate::runs::location;
 use crate::runs::presentation::Presentation;
@@ -55,6 +55,7 @@ pub fn App() -> Html {
         };
         page.loaded_at(location::address())
     });
+
     let bus = use_bus(&page);
     use_commands(&page, &bus);
     use_navigation(&page, &bus);
@@ -69,12 +70,13 @@ pub fn App() -> Html {
     unanswered::use_unanswered_commands(&page, &bus);
     let keyboard = keyboard::use_keyboard();
 
-    let side = &page.run.details;
+    let details = &page.run.details;
     let faults = faults::groups(
         &page.board(View::Cluster),
-        side.selected.as_deref(),
-        side.inspection.as_deref(),
+        details.selected.as_deref(),
+        details.inspection.as_deref(),
     );
+
     // Memoized, so that the fault menu renders again only when the groups change.
     let faults = use_memo(faults, Vec::clone);
 
@@ -136,7 +138,7 @@ fn on_key(event: &KeyboardEvent, act: &Callback<Action>) {
         } else if found("#command:focus").is_none() || !focus_now(".lesson .prose") {
             // From the prompt, the same key leads back to the task instead.
             act.emit(Action::Layout(LayoutAction::Reveal(Tab::Terminal)));
-            focus("#command");
+            focus(PROMPT);
         }
         event.prevent_default();
     }
@@ -150,6 +152,7 @@ fn layout_classes(page: &Page) -> Classes {
         Screen::Teach => "teaching",
         Screen::Present => "presenting",
     };
+
     let arrangement = match page.arrangement() {
         Arrangement::Columns => "two-columns",
         Arrangement::Lesson if page.is_writing() => "beside-text write",
@@ -185,14 +188,12 @@ fn layout_classes(page: &Page) -> Classes {
 /// Looks for an author's course whenever the lesson list appears without one.
 #[hook]
 fn use_course(page: &Page, bus: &Bus) {
-    let shows_list = page.screen() == Screen::Lessons;
+    let is_needed =
+        page.screen() == Screen::Lessons && page.learn.course.is_none() && page.visit.is_none();
     let bus = bus.clone();
-    use_effect_with(
-        shows_list && page.learn.course.is_none() && page.visit.is_none(),
-        move |is_needed| {
-            if *is_needed {
-                remote::load_course(&bus);
-            }
-        },
-    );
+    use_effect_with(is_needed, move |is_needed| {
+        if *is_needed {
+            remote::load_course(&bus);
+        }
+    });
 }

@@ -54,7 +54,8 @@ fn use_connection(page: &UseReducerHandle<Page>, secondary: Option<Start>) -> Bu
     });
     let (connection, bus) = &*shared;
 
-    let (starting, set_language) = (connection.clone(), bus.set_language.clone());
+    let starting = connection.clone();
+    let set_language = bus.set_language.clone();
     use_effect_with((), move |()| {
         let is_secondary = secondary.is_some();
         if is_secondary {

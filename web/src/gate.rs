@@ -89,7 +89,8 @@ impl Decisions {
     /// Like [`pass`], for another form of the export that these decisions are about.
     pub fn pass(self, send: &Callback<Command>, export: Export, deliver: Callback<Cleared>) {
         let Decisions { choices, agreed } = self;
-        let (original, removed) = (export.clone(), choices.removed.clone());
+        let original = export.clone();
+        let removed = choices.removed.clone();
         let onreview = Callback::from(move |review: Review| {
             // The page reports the failure of the worker itself.
             if may_have_locked_file(&original, &review) {
@@ -176,18 +177,16 @@ pub fn use_gate(send: &Callback<Command>, export: Option<Export>) -> Gate {
         if matches!(export, Export::Link(_) | Export::SharedFile(_)) {
             REMOVED.set(choices.removed.clone());
         }
-        reviews::request(
-            &send,
-            export.clone(),
-            choices.clone(),
+
+        let onreview = {
+            let export = export.clone();
+            let choices = choices.clone();
             Callback::from(move |review| {
-                set_answer.set(Some(Rc::new(Answer {
-                    export: export.clone(),
-                    choices: choices.clone(),
-                    review,
-                })));
-            }),
-        );
+                let answer = Answer { export: export.clone(), choices: choices.clone(), review };
+                set_answer.set(Some(Rc::new(answer)));
+            })
+        };
+        reviews::request(&send, export, choices, onreview);
     });
 
     let Some(export) = export else { return Gate::default() };

@@ -4,6 +4,7 @@ pub mod about;
 pub mod display;
 pub mod field;
 pub mod icon;
+pub mod object_key;
 pub mod readline;
 pub mod roving_tabindex;
 pub mod select;

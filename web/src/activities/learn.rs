@@ -60,21 +60,23 @@ pub struct LearnProps {
 #[component]
 pub fn Learn(props: &LearnProps) -> Html {
     let lessons = props.lessons.clone();
-    let again = use_force_update();
-    let turn = Callback::from(move |()| again.force_update());
+    let rerender = use_force_update();
+    let onbegin = Callback::from(move |()| rerender.force_update());
+
     // A run that is only being viewed can't be submitted or reported to an LMS.
     let class =
         if props.is_viewing { None } else { protocol::ClassLink::parse(&props.address.run) };
+
     match (&props.lesson, class) {
         (None, Some(link)) if assignment::has_overview(&link) => html! {
             // The overview sends commands, which need a running worker.
             if !lessons.is_empty() {
-                <Overview link={link.whole()} state={props.class.clone()} submission={props.submission.clone()} onbegin={turn} />
+                <Overview link={link.whole()} state={props.class.clone()} submission={props.submission.clone()} {onbegin} />
             }
         },
         // A class link shows the name form until there is both a student and a lesson.
         (lesson, Some(link)) if lesson.is_none() || student::name().is_none() => {
-            html! { <NameForm {link} open={lesson.is_some()} onbegin={turn} /> }
+            html! { <NameForm {link} open={lesson.is_some()} {onbegin} /> }
         }
         // An assigned task is closed before and after its exam.
         (Some(lesson), Some(link))
@@ -98,14 +100,14 @@ pub fn Learn(props: &LearnProps) -> Html {
 
 /// Returns the name under which the open lesson is listed. A lesson from an address is known by its
 /// URL, because authors choose names freely.
-fn address_or(name: &str) -> String {
-    let url = Some(location::hash()).filter(|hash| hash.starts_with(protocol::FROM));
-    url.unwrap_or_else(|| name.to_owned())
+fn listed_name(name: &str) -> String {
+    let fragment = location::hash();
+    if fragment.starts_with(protocol::FROM) { fragment } else { name.to_owned() }
 }
 
 /// Returns the lesson after `current` in the author's course, or else in the built-in one.
 fn next_lesson(props: &LearnProps, current: &LessonCard) -> Option<LessonCard> {
-    let name = address_or(&current.name);
+    let name = listed_name(&current.name);
     let position = |cards: &[LessonCard]| cards.iter().position(|card| card.name == name);
     if let Some(course) = &props.course
         && let Some(index) = position(&course.lessons)
@@ -125,7 +127,7 @@ pub fn track_title(card: &LessonCard) -> String {
 }
 
 /// Returns a click handler that sends a lesson command.
-fn tell(bus: &Bus, command: LessonCommand) -> Callback<MouseEvent> {
+fn send_on_click(bus: &Bus, command: LessonCommand) -> Callback<MouseEvent> {
     let send = bus.send.clone();
     Callback::from(move |_| send.emit(Command::Lesson(command.clone())))
 }

@@ -25,35 +25,54 @@ pub struct AnnounceProps {
     pub logged: u32,
 }
 
+/// One line of the live region.
+#[derive(Clone)]
+struct Announcement {
+    /// The number of events up to it, which serves as its key.
+    id: u32,
+    text: String,
+}
+
 /// Past announcements and the events waiting to be announced.
 #[derive(Default)]
 struct Announcements {
-    lines: Vec<(u32, String)>,
+    lines: Vec<Announcement>,
     /// The number of events announced so far.
-    upto: u32,
-    /// When the last announcement was rendered, in page milliseconds.
-    at: f64,
+    announced_count: u32,
+    /// When the last announcement was rendered.
+    rendered_at_ms: f64,
     newest: Option<AnnounceProps>,
     /// Set only while an announcement is pending.
     timer: Option<Timeout>,
 }
 
 impl Announcements {
+    /// Returns how long the next announcement has to wait.
+    fn pause_ms(&self) -> f64 {
+        if self.rendered_at_ms == 0.0 {
+            return 0.0;
+        }
+        (self.rendered_at_ms + PAUSE_MS - now_ms()).max(0.0)
+    }
+
     /// Combines all new events into one announcement. Returns the live region's new content, or
     /// `None` if nothing is new.
-    fn next(&mut self) -> Option<Vec<(u32, String)>> {
+    fn next(&mut self) -> Option<Vec<Announcement>> {
         self.timer = None;
         let newest = self.newest.take()?;
+
         // A new worker restarts the count at zero.
-        let new = newest.logged.checked_sub(self.upto).unwrap_or(newest.logged);
-        self.upto = newest.logged;
-        let text = message(&newest.log, new)?;
-        self.lines.push((newest.logged, text));
+        let new_count = newest.logged.checked_sub(self.announced_count).unwrap_or(newest.logged);
+        self.announced_count = newest.logged;
+        let text = message(&newest.log, new_count)?;
+
+        self.lines.push(Announcement { id: newest.logged, text });
         if self.lines.len() > LINES_MAX {
             self.lines.remove(0);
         }
+
         // A provisional time, updated once the announcement is rendered.
-        self.at = now_ms();
+        self.rendered_at_ms = now_ms();
         Some(self.lines.clone())
     }
 }
@@ -61,30 +80,33 @@ impl Announcements {
 /// Renders the live region.
 #[component]
 pub fn Announce(props: &AnnounceProps) -> Html {
-    let spoken_lines = use_state(Vec::<(u32, String)>::new);
+    let spoken_lines = use_state(Vec::<Announcement>::new);
     use_language();
     let announcements = use_mut_ref(Announcements::default);
+
     {
         // Measure the interval from the render, which can be much later on a busy page.
         let announcements = announcements.clone();
-        let newest = spoken_lines.last().map(|(id, _)| *id);
+        let newest = spoken_lines.last().map(|line| line.id);
         use_effect_with(newest, move |newest| {
             if newest.is_some() {
-                announcements.borrow_mut().at = now_ms();
+                announcements.borrow_mut().rendered_at_ms = now_ms();
             }
         });
     }
+
     {
         let spoken_lines = spoken_lines.setter();
         use_effect_with(props.clone(), move |props| {
-            let mut now = announcements.borrow_mut();
-            now.newest = Some(props.clone());
-            if now.timer.is_some() || props.logged == now.upto {
+            let mut state = announcements.borrow_mut();
+            state.newest = Some(props.clone());
+            if state.timer.is_some() || props.logged == state.announced_count {
                 return;
             }
-            let pause = if now.at == 0.0 { 0.0 } else { (now.at + PAUSE_MS - now_ms()).max(0.0) };
+
+            let pause = state.pause_ms();
             let announcements = announcements.clone();
-            now.timer = Some(Timeout::new(pause as u32, move || {
+            state.timer = Some(Timeout::new(pause as u32, move || {
                 let next = announcements.borrow_mut().next();
                 if let Some(lines) = next {
                     spoken_lines.set(lines);
@@ -92,42 +114,43 @@ pub fn Announce(props: &AnnounceProps) -> Html {
             }));
         });
     }
+
     html! {
         <div class="unseen" role="log" aria-live="polite" aria-label={t!("web-announce-label")}>
-            { for spoken_lines.iter().map(|(id, text)| html! { <p key={*id}>{ text }</p> }) }
+            { for spoken_lines.iter().map(|line| html! { <p key={line.id}>{ &line.text }</p> }) }
         </div>
     }
 }
 
-/// Summarizes the last `new` events: the latest warning or else the latest event, plus a count of
+/// Summarizes the last `new_count` events: the latest warning or else the latest event, plus a count of
 /// the rest.
-fn message(log: &VecDeque<LogLine>, new: u32) -> Option<String> {
-    if new == 0 {
+fn message(log: &VecDeque<LogLine>, new_count: u32) -> Option<String> {
+    if new_count == 0 {
         return None;
     }
-    let fresh = || log.iter().rev().take(new as usize);
-    let line = fresh().find(|line| line.warning).or_else(|| fresh().next())?;
-    if new == 1 {
+    let new_lines = || log.iter().rev().take(new_count as usize);
+    let line = new_lines().find(|line| line.warning).or_else(|| new_lines().next())?;
+    if new_count == 1 {
         return Some(line.text.clone());
     }
 
     // An Event's message may have no period, and a screen reader would run on into the count.
     let period = if line.text.ends_with(['.', '!', '?']) { "" } else { "." };
-    Some(t!("web-announce-more", text = format!("{}{period}", line.text), count = new - 1))
+    Some(t!("web-announce-more", text = format!("{}{period}", line.text), count = new_count - 1))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn check(lines: &[&str], new: u32, want: Option<&str>) {
+    fn check(lines: &[&str], new_count: u32, want: Option<&str>) {
         let log = lines.iter().map(|text| LogLine {
             at: 0,
             text: text.trim_start_matches('!').into(),
             about: None,
             warning: text.starts_with('!'),
         });
-        assert_eq!(message(&log.collect(), new).as_deref(), want);
+        assert_eq!(message(&log.collect(), new_count).as_deref(), want);
     }
 
     #[test]

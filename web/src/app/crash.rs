@@ -29,20 +29,21 @@ pub struct CrashProps {
 #[component]
 pub fn Crash(props: &CrashProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let start = |report: Option<String>| {
+    let restart_with = |report: Option<String>| {
         let restart = bus.restart.clone();
         Callback::from(move |_: MouseEvent| restart.emit(report.clone()))
     };
+
     let is_new = |report: &CrashLog| {
         props.reports.len() < REPORTS_MAX
             && props.reports.iter().all(|old| old.message != report.message)
     };
-    let by_itself = match &props.phase {
+    let automatic_replay = match &props.phase {
         Phase::Crashed(report) if is_new(report) => Some(report.log.clone()),
         _ => None,
     };
     let restart = bus.restart.clone();
-    use_effect_with(by_itself.clone(), move |log| {
+    use_effect_with(automatic_replay.clone(), move |log| {
         if log.is_some() {
             restart.emit(log.clone());
         }
@@ -67,18 +68,18 @@ pub fn Crash(props: &CrashProps) -> Html {
                 <h1 id="crash-title">{ t!("web-crash-unavailable") }</h1>
                 <p>{ why }</p>
                 { for warning }
-                <p><button type="button" class="button primary" onclick={start(None)}>{ t!("web-crash-retry") }</button></p>
+                <p><button type="button" class="button primary" onclick={restart_with(None)}>{ t!("web-crash-retry") }</button></p>
             </section></main>
         },
-        Phase::Crashed(_) if by_itself.is_some() => Html::default(),
+        Phase::Crashed(_) if automatic_replay.is_some() => Html::default(),
         Phase::Crashed(report) => html! {
             <main><section class="window crash" role="alertdialog" aria-labelledby="crash-title">
                 <h1 id="crash-title">{ t!("web-crash-again") }</h1>
                 { for warning }
                 { deferred::panel(|| html! { <CrashReport report={report.clone()} /> }) }
                 <p class="end">
-                    <button type="button" class="button" onclick={start(None)}>{ t!("web-crash-restart") }</button>
-                    <button type="button" class="button primary" onclick={start(Some(report.log.clone()))}>
+                    <button type="button" class="button" onclick={restart_with(None)}>{ t!("web-crash-restart") }</button>
+                    <button type="button" class="button primary" onclick={restart_with(Some(report.log.clone()))}>
                         { t!("web-crash-rewind") }
                     </button>
                 </p>

@@ -54,6 +54,7 @@ pub struct DialogsProps {
 pub fn Dialogs(props: &DialogsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let window = use_node_ref();
+
     {
         let window = window.clone();
         use_effect_with(props.dialog, move |dialog| {
@@ -62,6 +63,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
                 // When one dialog replaces another, the element stays open, and its focused button is gone.
                 Some(_) if window.open() => focus("dialog.window :is(a, button, input)"),
                 Some(_) => {
+                    // This fails only for a dialog that is open or detached.
                     let _ = window.show_modal();
                 }
                 None => window.close(),
@@ -70,55 +72,50 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
     }
     let onclose = bus.act.reform(|_: Event| Action::Dialog(DialogAction::Close));
     let close = bus.act.reform(|_: MouseEvent| Action::Dialog(DialogAction::Close));
-    let (title, body) = match props.dialog {
-        None => ("", Html::default()),
-        Some(Dialog::Share) => {
-            let (share, about) = (props.share.clone(), props.about.clone());
-            let form = html! { <ShareForm has_lesson={props.has_lesson} {share} {about} view={props.view} /> };
-            (t!("web-dialog-share"), form)
-        }
-        Some(Dialog::Answer) => {
-            let form = html! { <AnswerForm share={props.share.clone()} /> };
-            (t!("web-dialog-answer"), form)
-        }
-        Some(Dialog::Fidelity) => (t!("web-fidelity"), fidelity(&props.version)),
-        Some(Dialog::Find) => (
-            t!("web-find"),
-            html! { <Find found={props.found.clone()} scope={props.scope.clone()} /> },
-        ),
-        Some(Dialog::Report) => (
-            t!("web-dialog-crashed"),
-            props
-                .report
-                .clone()
-                .map(|report| html! { <CrashReport {report} /> })
-                .unwrap_or_default(),
-        ),
-        Some(Dialog::Help) => {
-            let help = html! { <Help offers_tour={props.offers_tour} has_crashed={props.report.is_some()} /> };
-            (t!("web-help"), help)
-        }
-        Some(Dialog::Settings) => (t!("web-settings"), html! { <Settings /> }),
-        Some(Dialog::NewCluster) => (t!("web-new-cluster"), html! { <NewCluster /> }),
-        Some(Dialog::OpenAddress) if props.address.is_empty() => {
-            (t!("web-open"), html! { <OpenForm is_covered={props.is_covered} /> })
-        }
-        Some(Dialog::OpenAddress) => {
-            let address = props.address.clone();
-            (
-                t!("web-remote"),
-                html! { <OpenAddress key={address.to_string()} address={address.clone()} /> },
-            )
-        }
-        Some(Dialog::MyClusters) => (t!("web-clusters"), html! { <MyClusters /> }),
-    };
+    let content = props.dialog.map(|dialog| title_and_body(dialog, props));
+
     html! {
         <dialog ref={window} class="window" aria-labelledby="dialog-title" {onclose}>
-            if props.dialog.is_some() {
+            if let Some((title, body)) = content {
                 <h2 id="dialog-title">{ title }</h2>
                 { body }
                 <p class="end"><button type="button" class="button" onclick={close}>{ t!("web-close") }</button></p>
             }
         </dialog>
+    }
+}
+
+fn title_and_body(dialog: Dialog, props: &DialogsProps) -> (&'static str, Html) {
+    match dialog {
+        Dialog::Share => (
+            t!("web-dialog-share"),
+            html! { <ShareForm has_lesson={props.has_lesson} share={props.share.clone()} about={props.about.clone()} view={props.view} /> },
+        ),
+        Dialog::Answer => {
+            (t!("web-dialog-answer"), html! { <AnswerForm share={props.share.clone()} /> })
+        }
+        Dialog::Fidelity => (t!("web-fidelity"), fidelity(&props.version)),
+        Dialog::Find => (
+            t!("web-find"),
+            html! { <Find found={props.found.clone()} scope={props.scope.clone()} /> },
+        ),
+        Dialog::Report => {
+            let report = props.report.clone().map(|report| html! { <CrashReport {report} /> });
+            (t!("web-dialog-crashed"), report.unwrap_or_default())
+        }
+        Dialog::Help => (
+            t!("web-help"),
+            html! { <Help offers_tour={props.offers_tour} has_crashed={props.report.is_some()} /> },
+        ),
+        Dialog::Settings => (t!("web-settings"), html! { <Settings /> }),
+        Dialog::NewCluster => (t!("web-new-cluster"), html! { <NewCluster /> }),
+        Dialog::OpenAddress if props.address.is_empty() => {
+            (t!("web-open"), html! { <OpenForm is_covered={props.is_covered} /> })
+        }
+        Dialog::OpenAddress => (
+            t!("web-remote"),
+            html! { <OpenAddress key={props.address.to_string()} address={props.address.clone()} /> },
+        ),
+        Dialog::MyClusters => (t!("web-clusters"), html! { <MyClusters /> }),
     }
 }

@@ -50,6 +50,7 @@ fn handle(divider: Divider, bus: &Bus) -> Html {
         Sizes::save(divider, size);
         Action::Layout(LayoutAction::Resize(divider, size))
     });
+
     let onpointerdown = Callback::from(|event: PointerEvent| {
         // Capture the pointer, so that the drag continues outside the handle.
         let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
@@ -62,6 +63,7 @@ fn handle(divider: Divider, bus: &Bus) -> Html {
             }
         })
     };
+
     let onkeydown = {
         let resize = resize.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -85,6 +87,7 @@ fn handle(divider: Divider, bus: &Bus) -> Html {
         Divider::LessonEditor => t!("web-workspace-resize-editor"),
         Divider::Task => t!("web-workspace-resize-task"),
     };
+
     html! {
         <button key={divider.name()} type="button" class="divider" data-size={divider.name()} aria-label={label}
             title={t!("web-workspace-resize-hint")} {onpointerdown} {onpointermove} {onkeydown}

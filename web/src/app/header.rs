@@ -91,14 +91,14 @@ fn doors(current: Screen, bus: &Bus) -> Html {
 fn activity_buttons(props: &HeaderProps, bus: &Bus) -> Html {
     // The editor shows the solutions, so an exam or an assignment doesn't offer it.
     let can_edit = !props.is_viewing && props.can_leave;
-    let is_own = props.lesson.as_ref().is_some_and(|it| it.track.is_empty() && !it.incident);
+    let is_own = props.lesson.as_ref().is_some_and(|card| card.track.is_empty() && !card.incident);
 
     html! {
         <>
             if is_own && can_edit {
                 <button type="button" class="button wide" onclick={author::open(bus, DraftSource::Lesson)}>{ t!("web-author-edit-lesson") }</button>
             }
-            if let (Some(state), false) = (&props.tutorial, props.is_viewing) {
+            if !props.is_viewing && let Some(state) = &props.tutorial {
                 { deferred::html(|| tutorial::present_button(state, bus)) }
             }
             if props.lesson.is_some() || props.tutorial.is_some() {

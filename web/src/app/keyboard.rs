@@ -5,7 +5,7 @@ use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
 use crate::platform::dom::found;
-use crate::platform::js::property;
+use crate::platform::js::{global, property};
 
 /// A keyboard takes more pixels of height than this, and a browser's own bars take fewer.
 const KEYBOARD_HEIGHT_MIN: f64 = 140.0;
@@ -18,7 +18,7 @@ pub fn use_keyboard() -> Option<String> {
     let set_style = style.setter();
 
     use_effect_with((), move |()| {
-        let viewport = property(&js_sys::global(), "visualViewport");
+        let viewport = global("visualViewport");
         let measured = viewport.clone();
         let mut full = FullViewport::default();
         let mut measure = move || {

@@ -11,11 +11,15 @@ use crate::page::{
     PresentAction, Request,
 };
 use crate::platform::query::is_figure;
-use crate::platform::storage::storage;
+use crate::platform::storage::session_storage;
 use crate::platform::window_events::use_window_event;
 use crate::platform::{deferred, dom};
 use crate::runs::location::{self, address};
 use crate::runs::run_address;
+
+/// The keys in the tab's storage of the playground's run, and of the run that a scene came from.
+const HOME_KEY: &str = "orrery:home";
+const SCENE_ORIGIN_KEY: &str = "orrery:scene-origin";
 
 /// Follows the browser's address, carries out the page's requests, and sets the window's title.
 #[hook]
@@ -48,13 +52,23 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
 
     let handler_bus = bus.clone();
     use_effect_with(page.navigation.requests.clone(), move |requests| {
-        requests.iter().for_each(|request| carry_out(request, &handler_bus));
+        for request in requests {
+            carry_out(request, &handler_bus);
+        }
     });
 
     use_visits(page, bus);
     use_slide_position(page);
-    use_scene_origin(page, bus);
-    use_home(page, bus);
+
+    // After a reload, Exit still finds the run that has a scene's file in its editor.
+    let navigation = &page.navigation;
+    let is_own_scene = SceneAddress::parse_own(&navigation.address.run).is_some();
+    let origin = is_own_scene.then(|| navigation.before_lecture.clone());
+    use_remembered_run(SCENE_ORIGIN_KEY, origin, NavigationAction::CameFrom, bus);
+
+    // And a lesson still leads back to the playground's run.
+    use_remembered_run(HOME_KEY, Some(navigation.home.clone()), NavigationAction::HadHome, bus);
+
     use_effect_with(page.title(), |title| {
         if let Some(document) = dom::document() {
             document.set_title(title);
@@ -62,41 +76,27 @@ pub fn use_navigation(page: &Page, bus: &Bus) {
     });
 }
 
-/// Keeps the playground's run, so that a lesson still leads back to it after a reload.
+/// Keeps a run's address in the tab's storage, and hands the stored one to `restore` when the page
+/// has loaded. While `run` is `None`, it does neither.
 #[hook]
-fn use_home(page: &Page, bus: &Bus) {
-    const KEY: &str = "orrery:home";
-
+fn use_remembered_run(
+    key: &'static str,
+    run: Option<String>,
+    restore: fn(String) -> NavigationAction,
+    bus: &Bus,
+) {
+    let is_wanted = run.is_some();
     let act = bus.act.clone();
     use_effect_with((), move |()| {
-        if let Some(run) = storage(true).and_then(|tab| tab.get_item(KEY).ok()?) {
-            act.emit(Action::Navigation(NavigationAction::HadHome(run)));
+        if is_wanted && let Some(run) = session_storage().and_then(|tab| tab.get_item(key).ok()?) {
+            act.emit(Action::Navigation(restore(run)));
         }
     });
-    use_effect_with(page.navigation.home.clone(), |run| {
-        if let Some(tab) = storage(true) {
-            // If storage is full, Playground opens the default run.
-            let _ = tab.set_item(KEY, run);
-        }
-    });
-}
 
-/// Keeps the run that has a scene's file in its editor, so that Exit still finds it after a reload.
-#[hook]
-fn use_scene_origin(page: &Page, bus: &Bus) {
-    const KEY: &str = "orrery:scene-origin";
-
-    let is_own_scene = SceneAddress::parse_own(&page.navigation.address.run).is_some();
-    let act = bus.act.clone();
-    use_effect_with((), move |()| {
-        if is_own_scene && let Some(run) = storage(true).and_then(|tab| tab.get_item(KEY).ok()?) {
-            act.emit(Action::Navigation(NavigationAction::CameFrom(run)));
-        }
-    });
-    use_effect_with(is_own_scene.then(|| page.navigation.before_lecture.clone()), |origin| {
-        if let (Some(run), Some(tab)) = (origin, storage(true)) {
-            // If storage is full, Exit opens the default run.
-            let _ = tab.set_item(KEY, run);
+    use_effect_with(run, move |run| {
+        if let (Some(run), Some(tab)) = (run, session_storage()) {
+            // If storage is full, the way back leads to the default run.
+            let _ = tab.set_item(key, run);
         }
     });
 }

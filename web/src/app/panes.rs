@@ -94,6 +94,7 @@ pub fn text(page: &Page, bus: &Bus) -> Html {
         Screen::Lessons | Screen::Learn => true,
         Screen::Present => page.present.shows_lesson_text && page.activity.lesson().is_some(),
     };
+
     // On a phone, buttons such as Hint are below every pane, but their result is in the text.
     let onclick = (!page.shows(Tab::Text))
         .then(|| bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::Reveal(Tab::Text))));
@@ -133,13 +134,15 @@ pub fn teach(page: &Page) -> Html {
 /// Renders the diagram area, with the controls that choose what it shows.
 pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
     if let Some(file) = page.edited_scene() {
-        let (text, state) = (file.text.clone(), page.editor.scene.clone());
+        let text = file.text.clone();
+        let state = page.editor.scene.clone();
         return deferred::html(
             || html! { <ScenePreview key={file.path.as_str()} {text} {state} /> },
         );
     }
 
-    let (time, selected) = (&page.run.time, &page.run.details.selected);
+    let time = &page.run.time;
+    let selected = &page.run.details.selected;
     let scene = page.tutorial_scene();
 
     html! {
@@ -150,7 +153,7 @@ pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
                         <Rail ..Navigation::of(page) />
                     }
                     <DiagramBar ..DiagramBarProps::of(page, faults) />
-                    <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.outline} />
+                    <ObjectTree board={page.board(View::Cluster)} selected={selected.clone()} open={page.layout.shows_object_tree} />
                 </>
             }) }
             if let Some(state) = page.activity.tutorial() {
@@ -161,7 +164,7 @@ pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
                 { view(page, bus) }
             }
             if let Some(compared) = time.compared().cloned() {
-                { deferred::html(|| html! { <Differences {compared} names={page.names()} /> }) }
+                { deferred::html(|| html! { <Differences {compared} names={page.branch_names()} /> }) }
             }
             if page.screen() == Screen::Present {
                 { deferred::html_in(deferred::SCENE, || present::text_slide(page)) }
@@ -172,23 +175,25 @@ pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
 
 /// Renders the diagram, or what takes its place.
 fn view(page: &Page, bus: &Bus) -> Html {
-    let (stage, selected) = (&page.run.diagram_area, page.run.details.selected.clone());
+    let area = &page.run.diagram_area;
+    let selected = page.run.details.selected.clone();
 
-    if let Some(listing) = stage.resources.clone() {
+    if let Some(listing) = area.resources.clone() {
         return deferred::panel(
-            || html! { <Resources {listing} table={stage.table.clone()} {selected} /> },
+            || html! { <Resources {listing} table={area.table.clone()} {selected} /> },
         );
     }
+
     let diagnosis = page.allowed().diagnosis;
-    if stage.shows_resilience && diagnosis.is_off() {
+    if area.shows_resilience && diagnosis.is_off() {
         return html! {
             <section class="stage" aria-label={t!("web-resilience")}>
                 <div class="canvas"><p class="waiting" role="status">{ diagnosis.off_text() }</p></div>
             </section>
         };
     }
-    if stage.shows_resilience {
-        return deferred::panel(|| html! { <Resilience parts={stage.resilience.clone()} /> });
+    if area.shows_resilience {
+        return deferred::panel(|| html! { <Resilience parts={area.resilience.clone()} /> });
     }
     if page.run.time.is_split() {
         return deferred::panel_in(deferred::FUTURES, || side_by_side(page, bus, None));

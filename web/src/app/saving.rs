@@ -18,7 +18,7 @@ const RUNNING_MS: u32 = 1_000;
 /// Keeps the run's annotations and the page's [`SavingState`](crate::runs::saving_state::SavingState) current.
 #[hook]
 pub fn use_saving(page: &Page, bus: &Bus) {
-    let sender = use_mut_ref(Sender::default);
+    let schedule = use_mut_ref(SaveSchedule::default);
     let send = bus.send.clone();
     let state = page.run.time.run_number.map(|run| PageState {
         run,
@@ -26,22 +26,18 @@ pub fn use_saving(page: &Page, bus: &Bus) {
         presentation: page.present.presentation.clone(),
     });
     use_effect_with(state, move |state| {
-        let previous = std::mem::replace(&mut sender.borrow_mut().latest, state.clone());
+        let previous = std::mem::replace(&mut schedule.borrow_mut().latest, state.clone());
         let Some(state) = state else { return };
 
         let previous = previous.filter(|previous| previous.run == state.run);
         let is_edit = previous.as_ref().is_some_and(|previous| state.is_edit_of(previous));
-        let is_due = previous.is_none_or(|previous| {
-            previous.finished() != state.finished()
-                || previous.terminal.open != state.terminal.open
-                || state.has_new_prompt(&previous)
-        });
+        let is_due = previous.is_none_or(|previous| state.is_due_after(&previous));
         if is_edit || is_due {
             send.emit(state.command(is_edit));
-        } else if !std::mem::replace(&mut sender.borrow_mut().is_scheduled, true) {
+        } else if !std::mem::replace(&mut schedule.borrow_mut().is_scheduled, true) {
             let flush = move || {
-                sender.borrow_mut().is_scheduled = false;
-                let latest = sender.borrow().latest.clone();
+                schedule.borrow_mut().is_scheduled = false;
+                let latest = schedule.borrow().latest.clone();
                 if let Some(latest) = latest {
                     send.emit(latest.command(false));
                 }
@@ -57,8 +53,9 @@ pub fn use_saving(page: &Page, bus: &Bus) {
     use_window_event("orrery-saving", move |_| refresh.emit(()));
 }
 
+/// The delayed save of a running command's output.
 #[derive(Default)]
-struct Sender {
+struct SaveSchedule {
     latest: Option<PageState>,
     is_scheduled: bool,
 }
@@ -86,11 +83,19 @@ impl PageState {
             || self.offered() > previous.offered()
     }
 
+    /// Returns whether a command has ended or another tab is open, which is saved without delay.
+    fn is_due_after(&self, previous: &PageState) -> bool {
+        previous.finished() != self.finished()
+            || previous.terminal.open != self.terminal.open
+            || self.has_new_prompt(previous)
+    }
+
     /// Returns whether a session has printed its prompt, which ends a command there.
     fn has_new_prompt(&self, previous: &PageState) -> bool {
         let earlier = &previous.terminal.tab().entries;
-        let mut sessions = self.terminal.tab().entries.iter().filter(|it| it.reads.is_some());
-        sessions.any(|entry| !earlier.iter().any(|it| Rc::ptr_eq(it, entry)) && entry.is_mid_line())
+        let mut sessions = self.terminal.tab().entries.iter().filter(|entry| entry.reads.is_some());
+        sessions
+            .any(|entry| !earlier.iter().any(|old| Rc::ptr_eq(old, entry)) && entry.is_mid_line())
     }
 
     /// Counts the commands that the terminal offers to run.
@@ -101,11 +106,7 @@ impl PageState {
 
     /// Counts the commands that have exited.
     fn finished(&self) -> usize {
-        self.terminal
-            .tabs
-            .iter()
-            .flat_map(|tab| &tab.entries)
-            .filter(|entry| entry.code.is_some() && !entry.is_detached)
-            .count()
+        let entries = self.terminal.tabs.iter().flat_map(|tab| &tab.entries);
+        entries.filter(|entry| entry.code.is_some() && !entry.is_detached).count()
     }
 }

@@ -72,7 +72,8 @@ fn link_card(page: &Page) -> Html {
 }
 
 fn files(page: &Page) -> Html {
-    let (run, editor) = (&page.run, &page.editor);
+    let run = &page.run;
+    let editor = &page.editor;
 
     when_needed(page, Tab::Files, || {
         html! {
@@ -88,12 +89,12 @@ fn browser(page: &Page) -> Html {
 
     when_needed(page, Tab::Browser, || {
         // Without a diagnosis, a request has no hops that say what it came to.
-        let side = &page.run.details;
-        let subject = side.selected.clone().filter(|key| {
+        let details = &page.run.details;
+        let subject = details.selected.clone().filter(|key| {
             (key.starts_with("service/") || key.starts_with("pod/"))
                 && !page.allowed().diagnosis.is_off()
         });
-        let mut actions = side.inspection.iter().flat_map(|inspection| &inspection.actions);
+        let mut actions = details.inspection.iter().flat_map(|inspection| &inspection.actions);
         let subject_url = actions.find_map(|action| match &action.deed {
             UserAction::Open(url) => Some(AttrValue::from(url.clone())),
             _ => None,

@@ -11,7 +11,7 @@ use crate::page::{
     Action, Bus, Dialog, DialogAction, LayoutAction, Notice, Page, Tab, window_size,
 };
 use crate::places::diagram::count::counted;
-use crate::platform::focus::focus;
+use crate::platform::focus::{PROMPT, focus};
 use crate::platform::keys::{undoes, wants_terminal, wants_to_find};
 use crate::platform::theme;
 use crate::platform::window_events::use_window_event;
@@ -49,12 +49,14 @@ pub fn use_global_handlers(bus: &Bus) {
             handler_bus.who(&key, &Value::Named(count));
         }
     });
-    let (act, send) = (bus.act.clone(), bus.send.clone());
+
+    let act = bus.act.clone();
+    let send = bus.send.clone();
     use_window_event("keydown", move |event: Event| {
         let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
         if wants_terminal(key) {
             act.emit(Action::Layout(LayoutAction::Reveal(Tab::Terminal)));
-            focus("#command");
+            focus(PROMPT);
         } else if wants_to_find(key) {
             act.emit(Action::Dialog(DialogAction::Open(Dialog::Find)));
         } else if let Some(command) = undoes(key) {
@@ -64,6 +66,7 @@ pub fn use_global_handlers(bus: &Bus) {
         }
         event.prevent_default();
     });
+
     let act = bus.act.clone();
     use_window_event("orrery-download-failed", move |_| {
         act.emit(Action::toast(Notice::bad(t!("web-notice-download-failed"))));
@@ -72,6 +75,7 @@ pub fn use_global_handlers(bus: &Bus) {
     use_window_event("orrery-offline-ready", move |_| {
         act.emit(Action::toast(Notice::of(t!("web-notice-offline-ready"))));
     });
+
     let act = bus.act.clone();
     use_window_event("orrery-editor-closed", move |_| {
         act.emit(Action::Layout(LayoutAction::CloseEditor));
@@ -80,6 +84,7 @@ pub fn use_global_handlers(bus: &Bus) {
     use_window_event("resize", move |_| {
         act.emit(Action::Layout(LayoutAction::Resized(window_size())))
     });
+
     import::use_import(bus);
     prompt::use_type_ahead();
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::handover::use_handover;
 use crate::page::{Bus, Draft, Page, Phase};
 use crate::platform::deferred;
-use crate::platform::focus::focus;
+use crate::platform::focus::{EDITOR, focus};
 
 /// Tells the worker which views are open, which object is selected and which step to play.
 #[hook]
@@ -14,32 +14,29 @@ pub fn use_commands(page: &UseReducerHandle<Page>, bus: &Bus) {
     use_handover(page, bus);
 
     let is_running = page.simulator.phase == Phase::Running;
-    {
-        let (send, views) = (bus.send.clone(), page.subscriptions());
-        use_effect_with((is_running, views), move |(is_running, views)| {
-            if *is_running {
-                send.emit(Command::Subscribe(views.clone()));
-            }
-        });
-    }
-    {
-        // A deck's own scenes reach each new worker before any request for one of their stages.
-        let (send, files) = (bus.send.clone(), page.present.lecture.deck.scene_files.clone());
-        let is_alive = is_running || page.simulator.phase == Phase::Starting;
-        use_effect_with((is_alive, files), move |(is_alive, files)| {
-            if *is_alive && !files.is_empty() {
-                send.emit(Command::UseScenes(files.to_vec()));
-            }
-        });
-    }
-    {
-        let send = bus.send.clone();
-        use_effect_with(page.present.lecture.request, move |request| {
-            if let Some(request) = request {
-                send.emit(Command::Scene(*request));
-            }
-        });
-    }
+    let send = bus.send.clone();
+    use_effect_with((is_running, page.subscriptions()), move |(is_running, views)| {
+        if *is_running {
+            send.emit(Command::Subscribe(views.clone()));
+        }
+    });
+
+    // A deck's own scenes reach each new worker before any request for one of their stages.
+    let lecture = &page.present.lecture;
+    let is_alive = is_running || page.simulator.phase == Phase::Starting;
+    let send = bus.send.clone();
+    use_effect_with((is_alive, lecture.deck.scene_files.clone()), move |(is_alive, files)| {
+        if *is_alive && !files.is_empty() {
+            send.emit(Command::UseScenes(files.to_vec()));
+        }
+    });
+
+    let send = bus.send.clone();
+    use_effect_with(lecture.request, move |request| {
+        if let Some(request) = request {
+            send.emit(Command::Scene(*request));
+        }
+    });
 
     // A scene has no Details, so a tap on an object must not download the worker's code for it.
     let inspects = page.activity.scene().is_none() || deferred::has(deferred::REST);
@@ -67,6 +64,6 @@ pub fn use_requested_file(draft: &Draft, send: &Callback<Command>) {
                 FileCommand::Add { name: draft.name.to_string(), text: draft.text.to_string() };
             send.emit(Command::Files(file));
         }
-        focus(".editor .rich");
+        focus(EDITOR);
     });
 }

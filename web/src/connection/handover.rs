@@ -11,14 +11,14 @@ use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, Notice, Page, PresentAction, Still};
-use crate::platform::js::property;
+use crate::platform::js::{global, property};
 use crate::platform::window_events::use_window_event_while;
 
 /// Opens the end of the still's stage, and tells the loader when that is drawn.
 #[hook]
 pub fn use_handover(page: &Page, bus: &Bus) {
-    let description = property(&js_sys::global(), "orreryStill");
-    let still = read(&description);
+    let description = global("orreryStill");
+    let still = read_still(&description);
     let update = use_force_update();
     use_window_event_while(still.is_some(), "orrery-still", move |_| update.force_update());
 
@@ -51,13 +51,13 @@ pub fn use_handover(page: &Page, bus: &Bus) {
     // In a window of another size, such as a full screen, the diagram gets its own layout.
     let act = bus.act.clone();
     use_window_event_while(page.present.still.is_some(), "resize", move |_| {
-        if property(&js_sys::global(), "orreryStill").is_undefined() {
+        if global("orreryStill").is_undefined() {
             act.emit(Action::Present(PresentAction::Still(None)));
         }
     });
 }
 
-fn read(description: &JsValue) -> Option<Still> {
+fn read_still(description: &JsValue) -> Option<Still> {
     if description.is_undefined() {
         return None;
     }

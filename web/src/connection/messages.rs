@@ -120,9 +120,7 @@ impl Receiver {
             Message::Refused { .. } => {
                 autosave.refused();
                 if !self.is_guest && !autosave.is_opening() {
-                    act.emit(Action::Navigation(NavigationAction::Refused(
-                        run_address::current_run(),
-                    )));
+                    self.stay_at_open_run();
                 }
             }
             Message::Author(AuthorMessage::Draft(None)) => autosave.draft_closed(),
@@ -163,8 +161,14 @@ impl Receiver {
             }));
         }
         if autosave.is_fallback() {
-            act.emit(Action::Navigation(NavigationAction::Refused(run_address::current_run())));
+            self.stay_at_open_run();
         }
+    }
+
+    /// Returns the address to the run that is open, because another one was refused.
+    fn stay_at_open_run(&self) {
+        let refusal = NavigationAction::Refused(run_address::current_run());
+        self.connection.act.emit(Action::Navigation(refusal));
     }
 
     fn lesson_changed(&self, lesson: &LessonState) {

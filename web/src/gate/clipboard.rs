@@ -30,16 +30,20 @@ fn copy_by_selection(window: &Window, text: &str) -> Result<bool, JsValue> {
     let document: HtmlDocument = window.document().ok_or("no document")?.unchecked_into();
     let focused =
         document.active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok());
+
     // Everything outside an open modal dialog is inert and can't be selected.
     let parent = document.query_selector("dialog[open]")?.or(document.body().map(Into::into));
+
     let field: HtmlTextAreaElement = document.create_element("textarea")?.unchecked_into();
     field.set_class_name("unseen");
     field.set_read_only(true);
     field.set_value(text);
     parent.ok_or("no body")?.append_child(&field)?;
+
     field.select();
     let copied = document.exec_command("copy");
     field.remove();
+
     if let Some(focused) = focused {
         focused.focus()?;
     }

@@ -65,6 +65,7 @@ fn Consent(props: &ConsentProps) -> Html {
             dialog.close();
         }
     };
+
     html! {
         <dialog class="window" aria-labelledby="consent-title" onclose={|_| remove_root()}>
             <h2 id="consent-title">{ t!("web-gate-title") }</h2>

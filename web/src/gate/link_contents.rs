@@ -15,6 +15,7 @@ pub fn review_contents(review: &Review) -> Html {
     } else {
         t!("web-gate-left-out", count)
     };
+
     html! {
         <>
             { review.contents.as_ref().map(link_contents).unwrap_or_default() }
@@ -91,6 +92,7 @@ pub fn link_contents(contents: &LinkContents) -> Html {
     } else {
         t!("web-share-other-files", count = files.len())
     };
+
     html! {
         <section class="link-contents" aria-label={t!("web-share-contents")}>
             <p>{ t!("web-share-contents") }</p>

@@ -4,7 +4,6 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 use super::Cleared;
-
 use crate::platform::dom;
 
 /// Downloads `text` as a file with the given media type. Errors come from the DOM.

@@ -6,27 +6,15 @@ use protocol::Kind;
 /// Returns a description of a component or diagram element, or an empty string if `kind` has none.
 pub fn description(kind: Kind) -> &'static str {
     match kind {
-        Kind::Client => {
-            t!("web-about-client")
-        }
-        Kind::ApiServer => {
-            t!("web-about-api-server")
-        }
+        Kind::Client => t!("web-about-client"),
+        Kind::ApiServer => t!("web-about-api-server"),
         Kind::Etcd => t!("web-about-etcd"),
-        Kind::ControllerManager => {
-            t!("web-about-controller-manager")
-        }
+        Kind::ControllerManager => t!("web-about-controller-manager"),
         Kind::Scheduler => t!("web-about-scheduler"),
-        Kind::CloudControllerManager => {
-            t!("web-about-cloud-controller")
-        }
+        Kind::CloudControllerManager => t!("web-about-cloud-controller"),
         Kind::Provider => t!("web-about-provider"),
-        Kind::Kubelet => {
-            t!("web-about-kubelet")
-        }
-        Kind::KubeProxy => {
-            t!("web-about-kube-proxy")
-        }
+        Kind::Kubelet => t!("web-about-kubelet"),
+        Kind::KubeProxy => t!("web-about-kube-proxy"),
         Kind::Waiting => t!("web-about-unscheduled"),
         Kind::Endpoint => t!("web-about-endpoint"),
         Kind::Rule => t!("web-about-rule"),
@@ -38,19 +26,13 @@ pub fn description(kind: Kind) -> &'static str {
 /// Returns what happens while a component is down, or an empty string if it can't be unplugged.
 pub fn outage_effect(kind: Kind) -> &'static str {
     match kind {
-        Kind::ApiServer => {
-            t!("web-about-api-server-down")
-        }
-        Kind::ControllerManager => {
-            t!("web-about-controller-manager-down")
-        }
+        Kind::ApiServer => t!("web-about-api-server-down"),
+        Kind::ControllerManager => t!("web-about-controller-manager-down"),
         Kind::Scheduler => t!("web-about-scheduler-down"),
         Kind::CloudControllerManager => t!("web-about-cloud-controller-down"),
         Kind::Provider => t!("web-about-provider-down"),
         Kind::Kubelet => t!("web-about-kubelet-down"),
-        Kind::KubeProxy => {
-            t!("web-about-kube-proxy-down")
-        }
+        Kind::KubeProxy => t!("web-about-kube-proxy-down"),
         _ => "",
     }
 }

@@ -3,9 +3,15 @@
 use i18n::t;
 use protocol::{DraftSource, EXAM_PASS_PERCENT, Item, Kind, Micros, Model, Speed, State};
 
+use crate::kit::object_key::resource_of;
+
 /// The clock speeds that the user can choose, slowest first.
 pub const SPEEDS: [Speed; 4] =
     [Speed::Times(1.0), Speed::Times(4.0), Speed::Times(16.0), Speed::Max];
+
+const MILLISECOND: Micros = 1_000;
+/// One second of simulated time.
+pub const SECOND: Micros = 1_000 * MILLISECOND;
 
 /// Formats a speed: `4×` or `max`.
 pub fn speed(speed: Speed) -> String {
@@ -17,24 +23,24 @@ pub fn speed(speed: Speed) -> String {
 
 /// Formats a simulated time: `0:04.2`, `12:34.5`, `3:02:01`.
 pub fn moment(at: Micros) -> String {
-    let tenths = at / 100_000;
-    let (s, tenth) = (tenths / 10, tenths % 10);
-    if s >= 3600 {
-        format!("{}:{:02}:{:02}", s / 3600, s / 60 % 60, s % 60)
-    } else {
-        format!("{}:{:02}.{tenth}", s / 60, s % 60)
+    if at >= 3_600 * SECOND {
+        return minutes(at);
     }
+    format!("{}.{}", minutes(at), at % SECOND / (SECOND / 10))
 }
 
 /// Formats a simulated time in whole seconds: `0:04`, `3:02:01`.
 pub fn minutes(at: Micros) -> String {
-    let whole = moment(at);
-    whole.split_once('.').map_or(whole.as_str(), |(whole, _)| whole).to_owned()
+    let seconds = at / SECOND;
+    match seconds / 3_600 {
+        0 => format!("{}:{:02}", seconds / 60, seconds % 60),
+        hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),
+    }
 }
 
 /// Formats elapsed time as a sentence: `28 seconds ago.`
 pub fn span(took: Micros) -> String {
-    let seconds = took / 1_000_000;
+    let seconds = took / SECOND;
     match seconds {
         0..120 => t!("web-time-seconds-ago", count = seconds),
         120..7_200 => t!("web-time-minutes-ago", count = seconds / 60),
@@ -44,10 +50,12 @@ pub fn span(took: Micros) -> String {
 
 /// Formats a short duration: `0.4 ms`, `12 ms`, `1.5 s`.
 pub fn duration(took: Micros) -> String {
-    match took {
-        0..10_000 => format!("{:.1} ms", took as f64 / 1e3),
-        10_000..1_000_000 => format!("{} ms", took / 1000),
-        _ => format!("{:.1} s", took as f64 / 1e6),
+    if took < 10 * MILLISECOND {
+        format!("{:.1} ms", took as f64 / MILLISECOND as f64)
+    } else if took < SECOND {
+        format!("{} ms", took / MILLISECOND)
+    } else {
+        format!("{:.1} s", took as f64 / SECOND as f64)
     }
 }
 
@@ -72,8 +80,7 @@ impl KindName {
     /// Returns what an item is. Its [`Kind`] is only a shape, which an emptyDir shares with a
     /// PersistentVolume, and a Gateway with an Ingress, so its key decides among these.
     pub fn of(item: &Item) -> KindName {
-        let resource = item.key.split('/').next().unwrap_or_default();
-        let (singular, plural) = match (item.kind, resource) {
+        let (singular, plural) = match (item.kind, resource_of(&item.key)) {
             (_, "volume") => (t!("web-kind-volume"), t!("web-kind-volumes")),
             (Kind::Ingress, "ingress") | (Kind::Pod, "pod") | (Kind::Rule, "rule" | "part") => {
                 kinds(item.kind)
@@ -127,6 +134,7 @@ pub fn kind_and_name(item: &Item) -> String {
             | Kind::Kubelet
             | Kind::KubeProxy
     );
+
     if is_component || name.eq_ignore_ascii_case(kind(item)) {
         name.clone()
     } else {

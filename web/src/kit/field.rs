@@ -3,6 +3,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::platform::dom::input_value;
+
 /// Properties of [`Field`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct FieldProps {
@@ -25,7 +27,7 @@ pub struct FieldProps {
     pub maxlength: Option<AttrValue>,
     /// The minimum and maximum. If set, the input accepts only integers.
     #[prop_or_default]
-    pub within: Option<(u32, u32)>,
+    pub bounds: Option<(u32, u32)>,
     /// Called with the new value on each `change` event.
     #[prop_or_default]
     pub typed: Callback<String>,
@@ -39,18 +41,18 @@ pub struct FieldProps {
 pub fn Field(props: &FieldProps) -> Html {
     let fallback_ref = use_node_ref();
     let field = props.field.clone().unwrap_or(fallback_ref);
-    {
-        // Set the value in an effect, because Yew would reset a `value` attribute on every render.
+
+    // Set the value in an effect, because Yew would reset a `value` attribute on every render.
+    use_effect_with(props.value.clone(), {
         let field = field.clone();
-        use_effect_with(props.value.clone(), move |value| {
+        move |value| {
             if let Some(field) = field.cast::<HtmlInputElement>() {
                 field.set_value(value);
             }
-        });
-    }
-    let onchange = props.typed.reform(|event: Event| {
-        event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default()
+        }
     });
+
+    let onchange = props.typed.reform(|event: Event| input_value(&event));
     let onkeydown = {
         let enter = props.enter.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -59,9 +61,10 @@ pub fn Field(props: &FieldProps) -> Html {
             }
         })
     };
+
     html! {
-        <input ref={field} type={if props.within.is_some() { "number" } else { "text" }} {onchange}
-            min={props.within.map(|(least, _)| least.to_string())} max={props.within.map(|(_, most)| most.to_string())}
+        <input ref={field} type={if props.bounds.is_some() { "number" } else { "text" }} {onchange}
+            min={props.bounds.map(|(min, _)| min.to_string())} max={props.bounds.map(|(_, max)| max.to_string())}
             {onkeydown} aria-label={props.label.clone()}
             name={props.name.clone()} size={props.size.clone()} maxlength={props.maxlength.clone()} />
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// How long to wait for `value` to confirm a choice before reverting it. For example, a speed
 /// chosen while a cluster is starting is ignored.
-const TAKEN_MS: u32 = 1_000;
+const CONFIRMATION_MS: u32 = 1_000;
 
 /// Properties of [`Select`].
 #[derive(Clone, PartialEq, Properties)]
@@ -35,6 +35,7 @@ pub struct SelectProps {
 #[component]
 pub fn Select(props: &SelectProps) -> Html {
     let list = use_node_ref();
+
     {
         // Set the `value` property, because browsers ignore the `selected` attribute once the user
         // has made a choice.
@@ -45,7 +46,9 @@ pub fn Select(props: &SelectProps) -> Html {
             }
         });
     }
-    let (expected_value, check) = (use_mut_ref(AttrValue::default), use_mut_ref(|| None));
+
+    let expected_value = use_mut_ref(AttrValue::default);
+    let revert_timer = use_mut_ref(|| None);
     expected_value.replace(props.value.clone());
     let onchange = {
         let onchoose = props.onchoose.clone();
@@ -53,17 +56,17 @@ pub fn Select(props: &SelectProps) -> Html {
             if let Some(list) = event.target_dyn_into::<HtmlSelectElement>() {
                 onchoose.emit(list.value());
                 let expected_value = expected_value.clone();
-                check.replace(Some(Timeout::new(TAKEN_MS, move || {
-                    list.set_value(&expected_value.borrow())
-                })));
+                let revert = move || list.set_value(&expected_value.borrow());
+                revert_timer.replace(Some(Timeout::new(CONFIRMATION_MS, revert)));
             }
         })
     };
+
     html! {
         <select ref={list} id={props.id.clone()} class={props.class.clone()} {onchange}
             disabled={props.disabled} aria-label={props.label.clone()}>
-            { for props.options.iter().map(|(value, words)| html! {
-                <option key={value.to_string()} value={value.clone()}>{ words }</option>
+            { for props.options.iter().map(|(value, label)| html! {
+                <option key={value.to_string()} value={value.clone()}>{ label }</option>
             }) }
         </select>
     }

@@ -54,6 +54,7 @@ fn of_component(scene: &str) -> Vec<Shape> {
         ("kubelet", [82, 71, 26, 16, 4]),
         ("kube-proxy", [112, 71, 26, 16, 4]),
     ];
+
     let class = |name| match scene {
         "cluster" => "steel",
         _ if name == scene => "accent",

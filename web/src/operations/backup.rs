@@ -31,7 +31,8 @@ pub fn download_live(bus: &Bus, id: &str) {
 pub fn download_stored(bus: &Bus, id: &str) {
     let Some(run) = call("get", &[id.into()]) else { return };
 
-    let (text, on_downloaded) = (run.text("text"), begin(id));
+    let text = run.text("text");
+    let on_downloaded = begin(id);
     let bus = bus.clone();
     let on_loaded = Closure::once_into_js(move |value: JsValue| {
         let files: StoredFiles = serde_wasm_bindgen::from_value(value).unwrap_or_default();

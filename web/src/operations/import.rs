@@ -2,7 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use i18n::t;
-use js_sys::{Array, Function, Reflect, Uint8Array};
+use js_sys::{Array, Uint8Array};
 use protocol::{Command, FileCommand};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -10,8 +10,8 @@ use web_sys::{Element, Event, File, FileList, FileReader, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, LayoutAction, Notice, Tab};
-use crate::platform::dom;
-use crate::platform::js::property;
+use crate::platform::dom::{self, matches_selector};
+use crate::platform::js::{global_function, method, property};
 use crate::platform::keys::is_typing;
 use crate::platform::window_events::use_window_event;
 
@@ -27,23 +27,21 @@ pub fn use_import(bus: &Bus) {
             open_text(&handler_bus, &event, "clipboardData");
         }
     });
+
     // Browsers allow a drop only if `dragover` is canceled.
     use_window_event("dragover", |event: Event| {
         if !is_dragged_into_field(&event) {
             event.prevent_default();
         }
     });
+
     let handler_bus = bus.clone();
     use_window_event("drop", move |event: Event| {
         if is_dragged_into_field(&event) {
             return;
         }
         event.prevent_default();
-        let files = data_transfer(&event, "dataTransfer")
-            .and_then(|data| Reflect::get(&data, &"files".into()).ok());
-        let list = files.and_then(|files| files.dyn_into::<FileList>().ok());
-        let files = list.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
-        match &files.collect::<Vec<_>>()[..] {
+        match &dropped_files(&event)[..] {
             [] => open_text(&handler_bus, &event, "dataTransfer"),
             [file] => open_file(&handler_bus, file),
             files => open_files(&handler_bus, files.to_vec(), Vec::new()),
@@ -51,13 +49,20 @@ pub fn use_import(bus: &Bus) {
     });
 }
 
+fn dropped_files(event: &Event) -> Vec<File> {
+    let files = property(&property(event, "dataTransfer"), "files");
+    let Some(files) = files.dyn_ref::<FileList>() else { return Vec::new() };
+    (0..files.length()).filter_map(|index| files.get(index)).collect()
+}
+
 /// Returns whether a drag is for the text field below it. A prompt takes text, but no files.
 fn is_dragged_into_field(event: &Event) -> bool {
     let types = property(&property(event, "dataTransfer"), "types");
-    let has_files = types.dyn_ref::<Array>().is_some_and(|it| it.includes(&"Files".into(), 0));
+    let has_files =
+        types.dyn_ref::<Array>().is_some_and(|types| types.includes(&"Files".into(), 0));
     let is_on_prompt = event
         .target_dyn_into::<Element>()
-        .is_some_and(|target| target.matches(".prompt *").unwrap_or(false));
+        .is_some_and(|target| matches_selector(&target, ".prompt *"));
 
     is_typing(event) && !(has_files && is_on_prompt)
 }
@@ -80,7 +85,8 @@ fn open_files(bus: &Bus, mut unread: Vec<File>, mut read: Vec<(String, String)>)
         return bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
     };
 
-    let (next_bus, name) = (bus.clone(), file.name());
+    let next_bus = bus.clone();
+    let name = file.name();
     read_file(bus, &file, move |bytes| {
         read.extend(bytes.map(|bytes| (name, base::bytes::text(&bytes))));
         open_files(&next_bus, unread, read);
@@ -127,7 +133,7 @@ fn choose((name, value): (&str, &str), onchosen: impl FnOnce(FileList) + 'static
 
 /// Opens the files of a folder through `orreryOpenFolder`, which `web/loader/start.js` defines.
 pub fn open_folder(files: &FileList) {
-    if let Some(open) = property(&js_sys::global(), "orreryOpenFolder").dyn_ref::<Function>() {
+    if let Some(open) = global_function("orreryOpenFolder") {
         // The function reports its failures itself.
         let _ = open.call1(&JsValue::NULL, &js_sys::Array::from(files));
     }
@@ -135,7 +141,8 @@ pub fn open_folder(files: &FileList) {
 
 /// Reads a file, and sends the command for its name and contents.
 pub fn send_file(bus: &Bus, file: &File, command: fn(String, Vec<u8>) -> Command) {
-    let (send, name) = (bus.send.clone(), file.name());
+    let send = bus.send.clone();
+    let name = file.name();
     read_file(bus, file, move |bytes| {
         if let Some(bytes) = bytes {
             send.emit(command(name, bytes));
@@ -164,6 +171,7 @@ fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'sta
             onread(buffer.map(|buffer| Uint8Array::new(&buffer).to_vec()));
         }
     };
+
     // Defer until the browser has finished dispatching the event.
     let done = Closure::once_into_js(move || {
         Timeout::new(0, send).forget();
@@ -175,20 +183,14 @@ fn read_file(bus: &Bus, file: &File, onread: impl FnOnce(Option<Vec<u8>>) + 'sta
 }
 
 /// Opens the text in the event's `DataTransfer` property of this name.
-pub fn open_text(bus: &Bus, event: &Event, property: &str) {
-    if let Some(text) = text_of(event, property) {
+pub fn open_text(bus: &Bus, event: &Event, name: &str) {
+    if let Some(text) = text_of(event, name) {
         bus.send.emit(Command::Import { name: String::new(), bytes: text.into_bytes() });
     }
 }
 
-/// Returns the event's `DataTransfer` property called `name`.
-fn data_transfer(event: &Event, name: &str) -> Option<JsValue> {
-    Reflect::get(event, &name.into()).ok().filter(|data| data.is_object())
-}
-
 /// Returns the plain text in the event's `DataTransfer` property called `name`.
 pub fn text_of(event: &Event, name: &str) -> Option<String> {
-    let data = data_transfer(event, name)?;
-    let get: Function = Reflect::get(&data, &"getData".into()).ok()?.dyn_into().ok()?;
-    get.call1(&data, &"text/plain".into()).ok()?.as_string()
+    let data = property(event, name);
+    method(&data, "getData")?.call1(&data, &"text/plain".into()).ok()?.as_string()
 }

@@ -14,7 +14,7 @@ const OUTPUT_FILE: &str = "orrery-terminal.txt";
 /// Does what a notice's button says.
 pub fn perform(action: &NoticeAction, bus: &Bus) {
     match action {
-        NoticeAction::To(id) | NoticeAction::Latest(id) => open_run::reopen(bus, id),
+        NoticeAction::Return(id) | NoticeAction::Latest(id) => open_run::reopen(bus, id),
         NoticeAction::SaveFile { id, is_in_worker: true } => backup::download_live(bus, id),
         NoticeAction::SaveFile { id, .. } => backup::download_stored(bus, id),
         NoticeAction::Share => sharing::open_share_dialog(bus, false),

@@ -4,22 +4,48 @@
 //! the file has opened, so a refusal or a failure leaves the running cluster as it is.
 
 use i18n::t;
-use js_sys::{Function, Reflect};
 use protocol::{Command, FetchRequest, FetchResult, RemoteFile};
+use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 use crate::page::Bus;
+use crate::platform::js::{global_function, property};
 use crate::platform::query;
 use crate::runs::saved_runs::JsRecord;
+
+/// How a request of `remote.js` has ended.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The result has the file.
+    Done,
+    /// The user has to allow the host first.
+    NeedsConsent,
+    /// The server has answered with this error status.
+    Status(u32),
+    /// Any other problem, with its word in the message `web-remote-error`.
+    Failed(String),
+}
+
+impl Outcome {
+    /// Reads the outcome from a result of the script.
+    pub fn of(result: &JsRecord) -> Outcome {
+        let state = result.text("state");
+        match state.as_str() {
+            "done" => Outcome::Done,
+            "ask" => Outcome::NeedsConsent,
+            "status" => Outcome::Status(result.number("status") as u32),
+            _ => Outcome::Failed(state),
+        }
+    }
+}
 
 /// Sends the worker the course of this tab or site, if there is one.
 pub fn load_course(bus: &Bus) {
     let bus = bus.clone();
-    call("course", &[], move |found| {
-        if found.text("state") == "done" {
-            open(&bus, "", &found);
+    call("course", &[], move |result| {
+        if Outcome::of(&result) == Outcome::Done {
+            open(&bus, "", &result);
         }
     });
 }
@@ -54,15 +80,23 @@ pub fn fetch(request: &FetchRequest, notify: Callback<String>, reply: Callback<F
         question.into(),
     ];
     let on_wait = move |wait| notify.emit(wait_text(&wait));
-    call_with_retries("fetchFile", &arguments, on_wait, move |found| {
-        let error = match (found.text("state").as_str(), minutes_to_wait(&found)) {
-            ("done", _) => None,
-            ("status", _) => Some((found.number("status") as u32).to_string()),
-            (state, Some(minutes)) => Some(format!("{state}-{minutes}")),
-            (state, None) => Some(state.to_owned()),
-        };
-        reply.emit(FetchResult { url, error, bytes: bytes_of(&found) });
+    call_with_retries("fetchFile", &arguments, on_wait, move |result| {
+        reply.emit(FetchResult { url, error: error_code(&result), bytes: bytes_of(&result) });
     });
+}
+
+/// Returns a failure in the form that saved runs contain, which `DownloadError::from_code` reads.
+fn error_code(result: &JsRecord) -> Option<String> {
+    let word = match Outcome::of(result) {
+        Outcome::Done => return None,
+        Outcome::Status(status) => return Some(status.to_string()),
+        Outcome::NeedsConsent => "ask".into(),
+        Outcome::Failed(word) => word,
+    };
+    Some(match minutes_to_wait(result) {
+        Some(minutes) => format!("{word}-{minutes}"),
+        None => word,
+    })
 }
 
 /// Returns the wait that a host has stated with its refusal.
@@ -73,21 +107,21 @@ pub fn minutes_to_wait(result: &JsRecord) -> Option<u16> {
 
 /// Returns the message about a request that waits for a retry.
 pub fn wait_text(wait: &JsRecord) -> String {
-    let (state, host) = (wait.text("state"), wait.text("host"));
+    let state = wait.text("state");
+    let host = wait.text("host");
     t!("web-remote-waiting", state, host, seconds = wait.number("seconds") as u32)
 }
 
-fn bytes_of(found: &JsRecord) -> Vec<u8> {
-    let bytes = Reflect::get(&found.0, &"bytes".into()).unwrap_or_default();
-    js_sys::Uint8Array::new(&bytes).to_vec()
+fn bytes_of(result: &JsRecord) -> Vec<u8> {
+    js_sys::Uint8Array::new(&property(&result.0, "bytes")).to_vec()
 }
 
 /// Sends the worker what was downloaded from an address.
-pub fn open(bus: &Bus, address: &str, found: &JsRecord) {
+pub fn open(bus: &Bus, address: &str, result: &JsRecord) {
     bus.send.emit(Command::Open(RemoteFile {
         address: address.into(),
-        url: found.text("url"),
-        bytes: bytes_of(found),
+        url: result.text("url"),
+        bytes: bytes_of(result),
     }));
 }
 
@@ -109,8 +143,7 @@ pub fn call_with_retries(
 /// Calls a function of `remote.js` through `orreryRemote`, which `web/loader/start.js` defines.
 pub fn call(name: &str, args: &[JsValue], done: impl FnOnce(JsRecord) + 'static) {
     let done: Box<dyn FnOnce(JsValue)> = Box::new(move |result| done(JsRecord(result)));
-    let remote = Reflect::get(&js_sys::global(), &"orreryRemote".into()).unwrap_or_default();
-    if let Some(remote) = remote.dyn_ref::<Function>() {
+    if let Some(remote) = global_function("orreryRemote") {
         let args: js_sys::Array = args.iter().collect();
         // The function reports its failures to `done`.
         let _ = remote.call3(&JsValue::NULL, &name.into(), &args, &Closure::once_into_js(done));

@@ -53,7 +53,7 @@ pub fn save(exam: &Exam) {
 }
 
 /// Applies a change to the current exam, unless it has ended.
-pub fn update(change: &dyn Fn(&mut Exam)) {
+pub fn update(change: impl FnOnce(&mut Exam)) {
     if let Some(mut exam) = unfinished() {
         change(&mut exam);
         save(&exam);
@@ -77,7 +77,7 @@ pub fn is_at_finished_task() -> bool {
 
 /// Returns whether an exam is running.
 pub fn is_running() -> bool {
-    load().is_some_and(|exam| exam.seconds_left(seconds()) > 0)
+    load().is_some_and(|exam| exam.seconds_left(unix_seconds()) > 0)
 }
 
 /// Remembers which task of the current exam is open, for [`running`].
@@ -98,7 +98,7 @@ pub fn running() -> Option<(Exam, String)> {
         Some((exam, address))
     });
 
-    last_opened.into_iter().chain(current).find(|(exam, _)| exam.seconds_left(seconds()) > 0)
+    last_opened.into_iter().chain(current).find(|(exam, _)| exam.seconds_left(unix_seconds()) > 0)
 }
 
 /// Returns whether a task has been opened in this browser. Unlike [`running`], this needs little code.
@@ -132,9 +132,13 @@ fn url_in(link: Option<&ClassLink>, task: &ExamTask) -> String {
 /// Replaces the practice exam with one that the worker drew, and opens its first task.
 pub fn begin(text: &str) {
     close_retry();
-    for task in load().unwrap_or_default().tasks.iter().filter(|task| task.address != task.name()) {
+
+    // A task without a variant shares its address with the user's own run of that lesson, which stays.
+    let previous = load().unwrap_or_default();
+    for task in previous.tasks.iter().filter(|task| task.address != task.name()) {
         run_address::forget_at(&url(task));
     }
+
     storage::set(PRACTICE_KEY, text);
     if let Some(task) = load().unwrap_or_default().tasks.first() {
         location::go(&url(task));
@@ -153,6 +157,8 @@ pub fn begin_assigned(bus: &Bus) {
 pub fn begin_retry(exam: &Exam, indexes: &[usize], bus: &Bus) {
     let addresses: Vec<&str> =
         indexes.iter().map(|index| exam.tasks[*index].address.as_str()).collect();
+
+    // The retry gets the same share of the time as of the tasks.
     let minutes = (exam.limit / 60 * indexes.len() as u32).div_ceil(exam.tasks.len().max(1) as u32);
     begin_afresh(RETRY_KEY, &addresses, minutes * 60, bus);
 }
@@ -165,7 +171,7 @@ pub fn close_retry() {
 fn begin_afresh(key: &str, addresses: &[&str], limit: u32, bus: &Bus) {
     let task = |address: &&str| ExamTask { address: address.to_string(), ..ExamTask::default() };
     let exam = Exam {
-        began: seconds(),
+        began: unix_seconds(),
         limit,
         tasks: addresses.iter().map(task).collect(),
         ..Exam::default()
@@ -197,8 +203,8 @@ fn open_afresh(url: &str, bus: &Bus) {
 
 /// Ends the current exam.
 pub fn end() {
-    update(&|exam| {
-        exam.end(seconds());
+    update(|exam| {
+        exam.end(unix_seconds());
         storage::set(&runs_key(), NOT_COPIED);
         // Earlier releases marked checks during the exam. Those marks count only if the run is lost.
         for task in exam.tasks.iter_mut().filter(|task| saved_run(task).is_some()) {
@@ -226,7 +232,7 @@ fn saved_run(task: &ExamTask) -> Option<String> {
 }
 
 /// Returns the wall-clock time in Unix seconds.
-pub fn seconds() -> u32 {
+pub fn unix_seconds() -> u32 {
     (js_sys::Date::now() / 1e3) as u32
 }
 

@@ -33,10 +33,17 @@ pub struct Bus {
 }
 
 impl Bus {
+    /// Creates a callback whose handler gets this bus too.
+    pub fn callback<T>(&self, handler: impl Fn(&Bus, T) + 'static) -> Callback<T> {
+        let bus = self.clone();
+        Callback::from(move |value| handler(&bus, value))
+    }
+
     /// Selects an object and asks the worker who set one of its values.
     pub fn who(&self, key: &Key, value: &Value) {
         self.act.emit(Action::Select(Some(key.clone())));
-        let (key, value) = (key.clone(), value.clone());
+        let key = key.clone();
+        let value = value.clone();
         self.send.emit(protocol::Command::Time(TimeCommand::Who { key, value }));
     }
 

@@ -58,7 +58,8 @@ impl Page {
 
     /// Returns the state of the Browser tab. Without a diagnosis, it has only what the client saw.
     pub fn shown_traffic(&self) -> RequestsState {
-        let (source, diagnosis) = (&self.run.sent_requests, self.allowed().diagnosis);
+        let source = &self.run.sent_requests;
+        let diagnosis = self.allowed().diagnosis;
         match &self.run.diagram_area.shown_traffic {
             Some(prepared)
                 if prepared.diagnosis == diagnosis
@@ -83,23 +84,19 @@ impl Page {
     }
 
     /// Returns the state of Details. Without a diagnosis, it has no problems and no value's origin.
-    pub fn shown_side(&self) -> DetailsState {
-        let mut side = self.run.details.clone();
+    pub fn shown_details(&self) -> DetailsState {
+        let mut details = self.run.details.clone();
         if self.allowed().diagnosis.is_off() {
-            side.problems = Rc::default();
-            side.written = None;
+            details.problems = Rc::default();
+            details.written = None;
         }
-        side
+        details
     }
 
     /// Returns a view's items, which are empty until the worker sends them.
     pub fn board(&self, view: View) -> Rc<Board> {
-        self.run
-            .diagram_area
-            .boards
-            .get(&view)
-            .map(|board| self.shown_board(view, board))
-            .unwrap_or_default()
+        let source = self.run.diagram_area.boards.get(&view);
+        source.map(|board| self.shown_board(view, board)).unwrap_or_default()
     }
 
     /// Returns the current diagram's items in the compared branch or the other future.
@@ -109,12 +106,12 @@ impl Page {
 
     /// Prepares the boards on screen, so that one that hasn't changed isn't concealed again.
     pub(super) fn prepare_boards(&mut self) {
-        let stage = &self.run.diagram_area;
-        let own = [View::Cluster, self.view].map(|view| Some((view, stage.boards.get(&view)?)));
+        let area = &self.run.diagram_area;
+        let own = [View::Cluster, self.view].map(|view| Some((view, area.boards.get(&view)?)));
         let allowed = self.allowed();
 
         let mut prepared = Vec::new();
-        for (view, source) in own.into_iter().flatten().chain([(self.view, &stage.beside)]) {
+        for (view, source) in own.into_iter().flatten().chain([(self.view, &area.beside)]) {
             let shown = self.shown_board(view, source);
             if !Rc::ptr_eq(&shown, source) && !self.withholds(view) {
                 prepared.push(ShownBoard { source: source.clone(), allowed, shown });
@@ -130,7 +127,7 @@ impl Page {
 
         let allowed = self.allowed();
         let mut prepared = self.run.diagram_area.shown.iter();
-        match prepared.find(|it| Rc::ptr_eq(&it.source, source) && it.allowed == allowed) {
+        match prepared.find(|board| Rc::ptr_eq(&board.source, source) && board.allowed == allowed) {
             Some(prepared) => prepared.shown.clone(),
             None => conceal(view, source, allowed),
         }
@@ -162,6 +159,7 @@ fn conceal_traffic(mut traffic: RequestsState, diagnosis: Diagnosis) -> Requests
             web_page.request = None;
         }
     }
+
     if diagnosis.is_off() {
         for trace in Rc::make_mut(&mut traffic.traces) {
             let trace = Rc::make_mut(trace);

@@ -82,6 +82,7 @@ impl Destination {
             Destination::Resources | Destination::ObjectTree => return icon::TABLE,
             Destination::Resilience => return icon::SHIELD,
         };
+
         match view {
             View::Application => icon::APPLICATION,
             View::Cluster => icon::COMPONENT,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Inspection, Key, ProblemList, View, Written};
+use protocol::{ClusterProblem, Inspection, Key, ProblemList, View, Written};
 
 use super::tour::TourState;
 use super::{Diagnosis, Filter, Page, Tab};
@@ -62,7 +62,7 @@ pub enum DetailsAction {
 }
 
 impl Page {
-    pub(super) fn apply_side(&mut self, action: DetailsAction) {
+    pub(super) fn apply_details(&mut self, action: DetailsAction) {
         match action {
             DetailsAction::Open(key) => self.open_object(key),
             DetailsAction::Problems => {
@@ -80,7 +80,9 @@ impl Page {
             }
             DetailsAction::ShowManifest => self.run.details.shows_manifest = true,
             DetailsAction::ShowEvents => {
-                self.run.details.shows_events |= self.run.details.selected.is_none()
+                if self.run.details.selected.is_none() {
+                    self.run.details.shows_events = true;
+                }
             }
             DetailsAction::StartTour => {
                 self.select(None);
@@ -108,6 +110,7 @@ impl Page {
         self.run.diagram_area.select(&key);
         self.reveal(Tab::Details);
 
+        // The grid of all nodes has a cell, but no item, for each node and Pod.
         let has_cell = matches!(View::fitting(&key), Some(View::NodeResources | View::Pod));
         if has_cell && self.view == View::AllNodes {
             self.run.diagram_area.focus.insert(self.view, key);
@@ -115,8 +118,8 @@ impl Page {
             && self.board(self.view).item(&key).is_none()
         {
             self.run.details.awaiting_selection = self.run.details.inspection.is_none();
-            if self.run.details.inspection.as_ref().is_some_and(|seen| !seen.gone) {
-                self.closer();
+            if self.run.details.inspection.as_ref().is_some_and(|inspection| !inspection.gone) {
+                self.open_selected_diagram();
             }
         }
     }
@@ -126,7 +129,7 @@ impl Page {
             return;
         }
         if std::mem::take(&mut self.run.details.awaiting_selection) && !inspection.gone {
-            self.closer();
+            self.open_selected_diagram();
         }
 
         let before = self.run.details.inspection.take();
@@ -150,11 +153,13 @@ impl Page {
 
     /// Points the diagram at a problem, in case it can show no relative of the subject.
     pub(super) fn focus_on_problem(&mut self) {
-        let (view, list) = (self.view, self.shown_problems());
+        let view = self.view;
+        let list = self.shown_problems();
         let mut keys = list.problems.iter().filter_map(|problem| match view {
             View::Pod => problem.evidence.as_ref().filter(|key| key.starts_with("pod/")),
             _ => (problem.view == view).then_some(&problem.key),
         });
+
         // The map's focus is its namespace filter.
         let is_free = self.run.details.selected.is_none() && view != View::Application;
         if is_free && let Some(key) = keys.next() {
@@ -166,18 +171,20 @@ impl Page {
     pub(super) fn make_problem_the_subject(&mut self) {
         let view = self.view;
         let list = self.shown_problems();
-        let stage = &mut self.run.diagram_area;
+        let area = &mut self.run.diagram_area;
 
         let mut problems = list.problems.iter().filter(|problem| problem.view == view);
-        let of_subject = stage.subject.key.as_ref().and_then(|key| {
-            problems.clone().find(|it| it.key == *key || it.evidence.as_ref() == Some(key))
-        });
+        let subject = area.subject.key.as_ref();
+        let is_about_subject = |problem: &&ClusterProblem| {
+            subject.is_some_and(|key| problem.key == *key || problem.evidence.as_ref() == Some(key))
+        };
+        let of_subject = problems.clone().find(is_about_subject);
         let Some(problem) = of_subject.or_else(|| problems.next()) else { return };
 
         match view {
             // The map's focus is its namespace filter, and a component can't be the subject.
-            View::Application | View::Cluster => stage.select(&problem.key),
-            _ => stage.set_focus(view, Some(problem.key.clone())),
+            View::Application | View::Cluster => area.select(&problem.key),
+            _ => area.set_focus(view, Some(problem.key.clone())),
         }
     }
 
@@ -191,8 +198,8 @@ impl Page {
 }
 
 /// Fills in the last known details if the inspected object has been deleted.
-fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
-    match before.filter(|before| seen.gone && before.key == seen.key) {
+fn last_known(inspection: Inspection, before: Option<&Inspection>) -> Inspection {
+    match before.filter(|before| inspection.gone && before.key == inspection.key) {
         Some(before) => Inspection {
             place: before.place.clone(),
             title: before.title.clone(),
@@ -201,9 +208,9 @@ fn last_known(seen: Inspection, before: Option<&Inspection>) -> Inspection {
             masked_yaml: before.masked_yaml.clone(),
             events: before.events.clone(),
             logs: before.logs.clone(),
-            ..seen
+            ..inspection
         },
-        None => seen,
+        None => inspection,
     }
 }
 
@@ -232,7 +239,7 @@ mod tests {
         page.select(Some(key(before)));
         page.run.details.set_problems(ProblemList { total: 2, problems, ..ProblemList::default() });
 
-        page.apply_stage(action);
+        page.apply_diagram_area(action);
         assert_eq!(page.view, View::Job);
         assert_eq!(page.run.diagram_area.subject.key, Some(key(after)));
     }
@@ -274,7 +281,9 @@ mod tests {
     fn the_latest_step_selection_or_command_is_the_subject_of_every_diagram() {
         use protocol::{Message, Subject, Subscription};
         let check = |page: &Page, key: &str| {
-            assert!(page.subscriptions().iter().all(|it| it.subject.key.as_deref() == Some(key)));
+            assert!(
+                page.subscriptions().iter().all(|view| view.subject.key.as_deref() == Some(key))
+            );
         };
 
         let mut page = Page::default();
@@ -298,7 +307,7 @@ mod tests {
             .focus
             .clone_from(&pod);
 
-        page.apply_stage(DiagramAreaAction::Show(View::PodTimeline));
+        page.apply_diagram_area(DiagramAreaAction::Show(View::PodTimeline));
         assert_eq!(page.subscriptions()[1].focus, pod);
     }
 
@@ -306,7 +315,7 @@ mod tests {
     fn a_tour_that_has_ended_starts_again() {
         let mut page =
             Page { tour: TourState { done: 4, ..TourState::default() }, ..Page::default() };
-        page.apply_side(DetailsAction::StartTour);
+        page.apply_details(DetailsAction::StartTour);
         assert!(page.shows(Tab::Details) && page.tour.is_open && page.tour.done == 0);
     }
 }

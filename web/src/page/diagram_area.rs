@@ -69,8 +69,6 @@ pub enum DiagramAreaAction {
     Focus(View, Key),
     /// Focuses a diagram on the example that the last command adds, and keeps the diagram in view.
     FocusExample(View, Key),
-    /// Switches to a diagram and focuses it on an object, without changing Details.
-    ShowObject(View, Key),
     /// Opens the Resources view, or returns to the diagram.
     Resources(Option<Listing>),
     /// Opens the Resilience test view.
@@ -101,18 +99,20 @@ impl DiagramAreaState {
 
     /// Points a diagram at an object, which becomes the subject. With `None`, it shows its default.
     pub(super) fn set_focus(&mut self, view: View, key: Option<Key>) {
-        self.inherited.take_if(|(heir, _)| *heir == view);
-        self.focus.remove(&view);
-        self.focus.extend(key.clone().map(|key| (view, key)));
+        self.inherited.take_if(|(tab, _)| *tab == view);
+        match key.clone() {
+            Some(key) => self.focus.insert(view, key),
+            None => self.focus.remove(&view),
+        };
         self.subject = Subject::object(key);
     }
 
     /// Forgets the object that a tab has from the previous one, unless that tab is `view`.
     fn forget_inherited(&mut self, view: View) {
-        if let Some((heir, key)) = self.inherited.take_if(|(heir, _)| *heir != view)
-            && self.focus.get(&heir) == Some(&key)
+        if let Some((tab, key)) = self.inherited.take_if(|(tab, _)| *tab != view)
+            && self.focus.get(&tab) == Some(&key)
         {
-            self.focus.remove(&heir);
+            self.focus.remove(&tab);
         }
     }
 
@@ -179,21 +179,17 @@ impl Page {
         if self.view != View::Cluster {
             views.push(self.view);
         }
-        views
-            .into_iter()
-            .map(|view| Subscription {
-                grid_options: self.grid_options,
-                view,
-                subject: self.run.diagram_area.subject.clone(),
-                focus: self
-                    .run
-                    .diagram_area
-                    .focus
-                    .get(&view)
-                    .cloned()
-                    .or_else(|| self.shared_focus(view)),
-            })
-            .collect()
+        views.into_iter().map(|view| self.subscription(view)).collect()
+    }
+
+    fn subscription(&self, view: View) -> Subscription {
+        let area = &self.run.diagram_area;
+        Subscription {
+            grid_options: self.grid_options,
+            view,
+            subject: area.subject.clone(),
+            focus: area.focus.get(&view).cloned().or_else(|| self.shared_focus(view)),
+        }
     }
 
     /// Returns the object that a diagram has chosen, if two sides show it. Otherwise, each side
@@ -203,23 +199,22 @@ impl Page {
         if is_shared { self.run.diagram_area.boards.get(&view)?.focus.clone() } else { None }
     }
 
-    pub(super) fn apply_stage(&mut self, action: DiagramAreaAction) {
+    pub(super) fn apply_diagram_area(&mut self, action: DiagramAreaAction) {
         if matches!(
             action,
             DiagramAreaAction::Show(_)
                 | DiagramAreaAction::Open(..)
-                | DiagramAreaAction::ShowObject(..)
                 | DiagramAreaAction::Resources(_)
                 | DiagramAreaAction::OpenDiagram
         ) {
             self.reveal(Tab::Diagram);
         }
 
-        let stage = &mut self.run.diagram_area;
+        let area = &mut self.run.diagram_area;
         match action {
             DiagramAreaAction::Show(view) => {
                 let previous = self.view;
-                let is_previous_current = stage.awaited != Some(previous);
+                let is_previous_current = area.awaited != Some(previous);
                 self.show(view);
                 self.focus_on_problem();
                 if is_previous_current {
@@ -227,37 +222,36 @@ impl Page {
                 }
             }
             DiagramAreaAction::ShowProblem(view) => {
-                self.apply_stage(DiagramAreaAction::Show(view));
+                self.apply_diagram_area(DiagramAreaAction::Show(view));
                 self.make_problem_the_subject();
             }
             DiagramAreaAction::Open(view, focus) => self.open(view, focus),
             DiagramAreaAction::Click(key) => self.click(key),
-            DiagramAreaAction::Focus(view, key) if key.is_empty() => stage.set_focus(view, None),
-            DiagramAreaAction::Focus(view, key) => stage.set_focus(view, Some(key)),
+            DiagramAreaAction::Focus(view, key) if key.is_empty() => area.set_focus(view, None),
+            DiagramAreaAction::Focus(view, key) => area.set_focus(view, Some(key)),
             DiagramAreaAction::FocusExample(view, key) => {
-                self.apply_stage(DiagramAreaAction::Focus(view, key));
+                self.apply_diagram_area(DiagramAreaAction::Focus(view, key));
                 self.run.diagram_area.example_command = self.last_command();
             }
-            DiagramAreaAction::ShowObject(view, key) => self.open(view, Some(key)),
             DiagramAreaAction::Resources(listing) => {
                 if listing.is_none() {
-                    stage.table = Rc::default();
+                    area.table = Rc::default();
                 }
-                stage.resources = listing;
-                stage.shows_resilience = false;
+                area.resources = listing;
+                area.shows_resilience = false;
             }
             DiagramAreaAction::Resilience => {
-                stage.resources = None;
-                stage.shows_resilience = true;
+                area.resources = None;
+                area.shows_resilience = true;
                 self.begin_wide_view();
             }
             DiagramAreaAction::FilterResources { selector, filter } => {
-                if let Some(listing) = &mut stage.resources {
+                if let Some(listing) = &mut area.resources {
                     listing.selector = selector;
                     listing.filter = filter;
                 }
             }
-            DiagramAreaAction::OpenDiagram => self.closer(),
+            DiagramAreaAction::OpenDiagram => self.open_selected_diagram(),
             DiagramAreaAction::GridOptions(grid_options) => self.grid_options = grid_options,
         }
     }
@@ -280,7 +274,9 @@ impl Page {
         self.show(view);
         match focus {
             Some(key) => self.run.diagram_area.set_focus(view, Some(key)),
-            None => drop(self.run.diagram_area.focus.remove(&view)),
+            None => {
+                self.run.diagram_area.focus.remove(&view);
+            }
         }
     }
 
@@ -303,11 +299,11 @@ impl Page {
             return;
         }
 
-        let stage = &mut self.run.diagram_area;
-        let shown = stage.boards.get(&previous).and_then(|board| board.focus.clone());
+        let area = &mut self.run.diagram_area;
+        let shown = area.boards.get(&previous).and_then(|board| board.focus.clone());
         if let Some(key) = shown.filter(|key| !key.starts_with("namespace/")) {
-            stage.focus.insert(self.view, key.clone());
-            stage.inherited = Some((self.view, key));
+            area.focus.insert(self.view, key.clone());
+            area.inherited = Some((self.view, key));
         }
     }
 
@@ -334,34 +330,30 @@ impl Page {
     fn is_predicting(&self, key: &Key) -> bool {
         let step = self.activity.lesson().and_then(|lesson| lesson.steps.get(lesson.at as usize));
         let prediction = step.and_then(|step| step.predict.as_ref());
-        prediction.is_some_and(|it| !it.choices.is_empty() && key.starts_with(&it.pick))
+        prediction.is_some_and(|prediction| {
+            !prediction.choices.is_empty() && key.starts_with(&prediction.pick)
+        })
     }
 
     /// Opens the selected object's diagram. During a lesson, presentation or comparison, or in
     /// Follow mode, keeps the current diagram and focuses it on the object if possible.
-    pub(super) fn closer(&mut self) {
+    pub(super) fn open_selected_diagram(&mut self) {
+        let Some(key) = self.run.details.selected.clone() else { return };
+
         // This is how a node is chosen among thousands.
-        if let Some(node) = self.run.details.selected.clone().filter(|key| key.starts_with("node/"))
-            && matches!(self.view, View::Kubelet | View::KubeProxy)
-        {
-            return self.open(self.view, Some(node));
+        if key.starts_with("node/") && matches!(self.view, View::Kubelet | View::KubeProxy) {
+            return self.open(self.view, Some(key));
         }
 
-        let free = self.may_change_diagram();
-        if let Some(view) = self
-            .run
-            .details
-            .selected
-            .as_deref()
-            .and_then(View::fitting)
-            .filter(|view| free || *view == self.view)
+        if let Some(view) = View::fitting(&key)
+            && (view == self.view || self.may_change_diagram())
         {
-            self.open(view, self.run.details.selected.clone());
+            self.open(view, Some(key));
         }
     }
 
-    /// Returns whether [`Page::closer`] would open another diagram.
-    pub fn has_closer_diagram(&self) -> bool {
+    /// Returns whether [`Page::open_selected_diagram`] would open another diagram.
+    pub fn can_open_selected_diagram(&self) -> bool {
         let fitting = self.run.details.selected.as_deref().and_then(View::fitting);
         self.may_change_diagram()
             && fitting
@@ -391,7 +383,7 @@ impl Page {
     pub(super) fn open_resources(&mut self) {
         let open = self.run.diagram_area.resources.clone();
         let listing = open.unwrap_or_else(|| Listing { kind: "Pod".into(), ..Listing::default() });
-        self.apply_stage(DiagramAreaAction::Resources(Some(listing)));
+        self.apply_diagram_area(DiagramAreaAction::Resources(Some(listing)));
     }
 
     /// Returns whether the terminal's last command came from a diagram's "Add an example" button.
@@ -444,16 +436,18 @@ impl Page {
             Some(lesson) if self.allowed().hints => lesson.aims.clone(),
             _ => Vec::new(),
         };
-        let differ = self.run.diagram_area.boards.values_mut().filter(|board| *board.aims != aims);
-        differ.for_each(|board| Rc::make_mut(board).aims = Rc::new(aims.clone()));
+        for board in self.run.diagram_area.boards.values_mut() {
+            if *board.aims != aims {
+                Rc::make_mut(board).aims = Rc::new(aims.clone());
+            }
+        }
     }
 
     /// Copies the differences from the compared branch to every diagram, including that branch's.
     pub(super) fn mark_differences(&mut self) {
         let marks = self.run.time.compared().map_or(&[][..], |compared| &compared.marks);
-        for board in
-            self.run.diagram_area.boards.values_mut().chain([&mut self.run.diagram_area.beside])
-        {
+        let area = &mut self.run.diagram_area;
+        for board in area.boards.values_mut().chain([&mut area.beside]) {
             if **board.differences != *marks {
                 Rc::make_mut(board).differences = Rc::new(marks.to_vec());
             }
@@ -463,10 +457,8 @@ impl Page {
 
 /// Returns the action that opens the Resources view on all objects of a kind.
 pub fn show_all_resources(kind: &str) -> Action {
-    Action::DiagramArea(DiagramAreaAction::Resources(Some(Listing {
-        kind: kind.into(),
-        ..Listing::default()
-    })))
+    let listing = Listing { kind: kind.into(), ..Listing::default() };
+    Action::DiagramArea(DiagramAreaAction::Resources(Some(listing)))
 }
 
 #[cfg(test)]
@@ -480,16 +472,16 @@ mod tests {
         let board = page.run.diagram_area.boards.entry(View::Service).or_default();
         Rc::make_mut(board).focus.clone_from(&built_in);
 
-        page.apply_stage(DiagramAreaAction::Show(View::Labels));
+        page.apply_diagram_area(DiagramAreaAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, built_in);
 
         page.show_new_workloads();
-        page.apply_stage(DiagramAreaAction::Show(View::Labels));
+        page.apply_diagram_area(DiagramAreaAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, None);
 
         // The Service diagram has had no frame since, so its board still has the old object.
-        page.apply_stage(DiagramAreaAction::Show(View::Service));
-        page.apply_stage(DiagramAreaAction::Show(View::Labels));
+        page.apply_diagram_area(DiagramAreaAction::Show(View::Service));
+        page.apply_diagram_area(DiagramAreaAction::Show(View::Labels));
         assert_eq!(page.subscriptions()[1].focus, None);
     }
 

@@ -118,6 +118,7 @@ impl Page {
         let share = ShareState { board: self.board(self.view), ..ShareState::default() };
         let keeps_share = self.screen() == Screen::Teach;
         let dialogs = &mut self.dialogs;
+
         match action {
             DialogAction::Open(dialog) => dialogs.switch_to(Some(dialog), keeps_share),
             DialogAction::Close => {
@@ -126,7 +127,9 @@ impl Page {
             }
             DialogAction::Downloaded => {
                 dialogs.switch_to(None, keeps_share);
-                dialogs.first_address = dialogs.first_address.and(Some(FirstAddress::Opening));
+                if let Some(state) = &mut dialogs.first_address {
+                    *state = FirstAddress::Opening;
+                }
             }
             DialogAction::OpenAddress(address) => {
                 if self.simulator.phase == Phase::Starting && !address.is_empty() {
@@ -163,7 +166,9 @@ impl Page {
             Message::Refused { .. } | Message::Course(_) | Message::Crashed { .. } => true,
             _ => false,
         };
-        self.dialogs.first_address.take_if(|state| is_answer && *state == FirstAddress::Opening);
+        if is_answer && self.dialogs.first_address == Some(FirstAddress::Opening) {
+            self.dialogs.first_address = None;
+        }
     }
 
     pub(super) fn set_share_link(&mut self, fragment: Rc<str>, file: Option<Rc<str>>) {

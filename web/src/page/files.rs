@@ -163,7 +163,7 @@ mod tests {
         page.opening.resumed = true;
         let actions = messages.into_iter().map(|message| Action::Worker(Box::new(message)));
         let notice = actions.fold(Rc::new(page), Page::reduce).toasts.notice.clone().unwrap();
-        notice.back == Some(NoticeAction::DiscardDraft("web.yaml".into()))
+        notice.button == Some(NoticeAction::DiscardDraft("web.yaml".into()))
     }
 
     #[test]

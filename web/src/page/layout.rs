@@ -32,7 +32,7 @@ pub struct LayoutState {
     /// The ID of the last command that ran while the terminal was hidden. Its output can still open it.
     pub background_command: Option<u32>,
     /// Whether the object tree is open.
-    pub outline: bool,
+    pub shows_object_tree: bool,
     /// Whether an embedded figure's manifest is open.
     pub shows_manifest: bool,
 }
@@ -160,7 +160,7 @@ impl Page {
             LayoutAction::Resize(divider, size) => self.layout.sizes.set(divider, size),
             LayoutAction::Resized(size) => self.layout.window = size,
             LayoutAction::CloseEditor => self.close_editor(),
-            LayoutAction::ObjectTree(is_open) => self.layout.outline = is_open,
+            LayoutAction::ObjectTree(is_open) => self.layout.shows_object_tree = is_open,
             LayoutAction::ToggleManifest => self.toggle_manifest(),
         }
     }
@@ -222,12 +222,13 @@ impl Page {
             self.layout.behind_details == Tab::Diagram && self.run.details.selected.is_some();
 
         self.layout.tab == Tab::Details
-            && (self.expanded() == Some(Column::Diagram) || shares_place && is_from_diagram)
+            && (self.expanded() == Some(Column::Diagram) || (shares_place && is_from_diagram))
     }
 
     /// Returns whether a program such as Vim has the editor, which then takes the terminal's place.
     pub fn editor_replaces_terminal(&self) -> bool {
-        let has_program = self.editor.files.file.as_ref().is_some_and(|it| it.program.is_some());
+        let has_program =
+            self.editor.files.file.as_ref().is_some_and(|file| file.program.is_some());
         has_program
             && self.layout.tab == Tab::Files
             && matches!(self.arrangement(), Arrangement::Columns | Arrangement::Exam)

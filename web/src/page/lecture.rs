@@ -137,7 +137,7 @@ impl LectureState {
 
     /// Returns how many steps the slide with this index has. A slide without a scene has none.
     pub fn step_count(&self, index: usize) -> usize {
-        let Some(slide) = self.deck.slides.get(index).filter(|it| it.scene.is_some()) else {
+        let Some(slide) = self.deck.slides.get(index).filter(|slide| slide.scene.is_some()) else {
             return 0;
         };
         let played = match slide.steps.len() {
@@ -267,7 +267,8 @@ impl LectureState {
 
     /// Drops a request for the start of a built-in scene, which a deck's new worker opens by itself.
     pub(super) fn leave_start_to_worker(&mut self) {
-        let is_start = |it: SceneAddress| it.scene < protocol::FIRST_OWN_SCENE && it.step == 0;
+        let is_start =
+            |address: SceneAddress| address.scene < protocol::FIRST_OWN_SCENE && address.step == 0;
         if self.address().is_some_and(is_start) {
             self.request = None;
         }
@@ -275,8 +276,9 @@ impl LectureState {
 
     /// Returns the state for a new worker, which can't start in a deck's own scene.
     pub(super) fn restarted(self) -> LectureState {
-        let own =
-            self.address().filter(|it| self.is_from_notes && it.scene >= protocol::FIRST_OWN_SCENE);
+        let own = self
+            .address()
+            .filter(|address| self.is_from_notes && address.scene >= protocol::FIRST_OWN_SCENE);
         LectureState { request: own.map(SceneCommand::Play), ..self }
     }
 
@@ -290,7 +292,9 @@ impl LectureState {
         match self.request {
             Some(SceneCommand::Play(wanted) | SceneCommand::Restore(wanted)) => {
                 // After quick key presses, the worker first reports the stages in between.
-                self.request.take_if(|_| wanted == address);
+                if wanted == address {
+                    self.request = None;
+                }
             }
             _ if self.is_from_notes => {}
             _ => {

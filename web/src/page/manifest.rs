@@ -65,7 +65,7 @@ impl Page {
         Some(ShownManifest {
             is_open,
             place,
-            content: self.run.manifest.clone().filter(|it| self.is_current(it, place)),
+            content: self.run.manifest.clone().filter(|manifest| self.is_current(manifest, place)),
             preview: self.run.previewed_command.clone(),
             has_editor,
             can_edit: self.activity.scene().is_none(),
@@ -84,10 +84,10 @@ impl Page {
     }
 
     fn has_manifest(&self, place: ManifestPlace) -> bool {
-        let side = &self.run.details;
+        let details = &self.run.details;
         let is_figure = place == ManifestPlace::BesideDiagram;
-        if !is_figure && side.selected.is_some() {
-            return side.inspection.as_ref().is_some_and(|inspection| !inspection.gone);
+        if !is_figure && details.selected.is_some() {
+            return details.inspection.as_ref().is_some_and(|inspection| !inspection.gone);
         }
 
         let shows_components = match self.view {
@@ -123,8 +123,8 @@ mod tests {
         let mut page = Page::default();
         page.open_run(None, None);
         page.show(View::Service);
-        page.apply_side(DetailsAction::Problems);
-        page.apply_side(DetailsAction::ShowManifest);
+        page.apply_details(DetailsAction::Problems);
+        page.apply_details(DetailsAction::ShowManifest);
         page.receive(Message::Manifest(Box::default()));
         page
     }

@@ -102,9 +102,9 @@ pub enum NavigationAction {
 impl NavigationState {
     /// Creates the state of a page that has loaded at `address`.
     pub fn new(address: Address) -> NavigationState {
-        let mut place = NavigationState::default();
-        place.set_address(address);
-        place
+        let mut state = NavigationState::default();
+        state.set_address(address);
+        state
     }
 
     /// Returns whether the run of the address has yet to replace the one on screen.
@@ -236,7 +236,7 @@ impl Page {
         parts.join(" · ")
     }
 
-    pub(super) fn apply_place(&mut self, action: NavigationAction) {
+    pub(super) fn apply_navigation(&mut self, action: NavigationAction) {
         match action {
             NavigationAction::Arrived(address) => {
                 if address.run != self.navigation.address.run {
@@ -283,6 +283,7 @@ impl Page {
         if self.activity.scene().is_some() {
             return self.navigation.replace(Address::of_run(run));
         }
+
         // The mode of a screen depends on the run.
         self.navigation.set_address(Address::of_run(run));
         self.navigation.replace(self.navigation.address.with_mode(self.mode_for(screen)));
@@ -398,6 +399,7 @@ impl Page {
         if before == Screen::Teach && self.dialogs.open.is_none() {
             self.dialogs.share = ShareState::default();
         }
+
         // A larger window has the text beside the other panes.
         if screen == Screen::Learn && self.arrangement() == Arrangement::Phone {
             self.layout.begin_reading();

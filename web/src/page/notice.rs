@@ -61,14 +61,14 @@ impl ToastState {
 
     /// Shows a notice with the current one's navigation button, unless it has its own.
     pub(super) fn show_with_navigation(&mut self, notice: Notice) {
-        let button = self.notice.take().and_then(|current| current.back);
-        let back = notice.back.clone().or(button.filter(NoticeAction::is_navigation));
-        self.show(Notice { back, ..notice });
+        let inherited = self.notice.take().and_then(|current| current.button);
+        let button = notice.button.clone().or(inherited.filter(NoticeAction::is_navigation));
+        self.show(Notice { button, ..notice });
     }
 
     /// Makes the Try again button open `run`, even after the page has left its address.
     pub(super) fn retry_at(&mut self, run: &str) {
-        if let Some(Notice { back: Some(NoticeAction::Retry(target)), .. }) = &mut self.notice {
+        if let Some(Notice { button: Some(NoticeAction::Retry(target)), .. }) = &mut self.notice {
             target.get_or_insert_with(|| run.to_owned());
         }
     }
@@ -80,7 +80,7 @@ impl ToastState {
     /// Keeps an unanswered offer of old output when its run is replaced, because it has the only copy.
     pub(super) fn keep_output_offer(&mut self) {
         for warning in &mut self.warnings {
-            if let Some(NoticeAction::SaveOutput(text)) = &warning.back {
+            if let Some(NoticeAction::SaveOutput(text)) = &warning.button {
                 let download = NoticeAction::SaveEarlierOutput(text.clone());
                 *warning = Notice::of(t!("web-notice-output-earlier")).with(download);
             }
@@ -90,10 +90,10 @@ impl ToastState {
     /// Dismisses the toasts of a run that is being replaced.
     pub(super) fn leave_run(&mut self) {
         self.warnings
-            .retain(|warning| matches!(warning.back, Some(NoticeAction::SaveEarlierOutput(_))));
+            .retain(|warning| matches!(warning.button, Some(NoticeAction::SaveEarlierOutput(_))));
         // Keep a notice that leads to a saved run when two clusters open in quick succession.
         self.notice.take_if(|notice| {
-            !matches!(notice.back, Some(NoticeAction::To(_) | NoticeAction::Unclaimed(_)))
+            !matches!(notice.button, Some(NoticeAction::Return(_) | NoticeAction::Unclaimed(_)))
         });
     }
 }
@@ -102,7 +102,7 @@ impl ToastState {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notice {
     /// Whether it reports an error.
-    pub bad: bool,
+    pub is_error: bool,
     /// Whether it warns that work isn't saved.
     pub is_unsaved: bool,
     /// Whether it only says how far the run that the user has left is saved.
@@ -113,26 +113,26 @@ pub struct Notice {
     pub text: String,
     /// The action behind the Undo button, if there is one.
     pub undo: Option<UserAction>,
-    /// The navigation button, if there is one.
-    pub back: Option<NoticeAction>,
+    /// The button in its place, if there is one.
+    pub button: Option<NoticeAction>,
 }
 
 impl Notice {
     /// Creates an error notice.
     pub fn bad(text: impl Into<String>) -> Notice {
-        Notice { bad: true, ..Notice::of(text) }
+        Notice { is_error: true, ..Notice::of(text) }
     }
 
     /// Creates an informational notice.
     pub fn of(text: impl Into<String>) -> Notice {
         Notice {
-            bad: false,
+            is_error: false,
             is_unsaved: false,
             is_about_left_run: false,
             is_about_resuming: false,
             text: text.into(),
             undo: None,
-            back: None,
+            button: None,
         }
     }
 
@@ -149,7 +149,7 @@ impl Notice {
 
     /// Adds a button.
     pub fn with(self, action: NoticeAction) -> Notice {
-        Notice { back: Some(action), ..self }
+        Notice { button: Some(action), ..self }
     }
 
     /// Creates a warning that work isn't saved. It stays until it's closed.
@@ -159,15 +159,16 @@ impl Notice {
 
     /// Returns how long the notice is shown. It stays if its button is the only way to go on.
     pub fn lifetime_ms(&self) -> Option<u32> {
-        if matches!(self.back, Some(NoticeAction::Retry(_) | NoticeAction::Unclaimed(_))) {
+        if matches!(self.button, Some(NoticeAction::Retry(_) | NoticeAction::Unclaimed(_))) {
             return None;
         }
         if self.text.len() > SHORT_LENGTH_MAX {
             return Some((self.text.len() as u32).saturating_mul(READING_MS_PER_BYTE));
         }
+
         // This notice appears while the page is still loading.
-        let is_early = matches!(self.back, Some(NoticeAction::Latest(_)));
-        Some(if self.bad || is_early { ERROR_LIFETIME_MS } else { LIFETIME_MS })
+        let is_early = matches!(self.button, Some(NoticeAction::Latest(_)));
+        Some(if self.is_error || is_early { ERROR_LIFETIME_MS } else { LIFETIME_MS })
     }
 }
 

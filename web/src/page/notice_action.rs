@@ -8,7 +8,7 @@ use i18n::t;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoticeAction {
     /// Returns to the saved run with this ID.
-    To(String),
+    Return(String),
     /// Opens the saved run with this ID, which the user changed last.
     Latest(String),
     /// Downloads a run as a file, with the user's drafts and branches.
@@ -45,9 +45,9 @@ pub enum NoticeAction {
 
 impl NoticeAction {
     /// Returns the button's label.
-    pub fn words(&self) -> &'static str {
+    pub fn label(&self) -> &'static str {
         match self {
-            NoticeAction::To(_) => t!("web-notice-back"),
+            NoticeAction::Return(_) => t!("web-notice-back"),
             NoticeAction::Latest(_) => t!("web-clusters-open"),
             NoticeAction::SaveFile { .. } => t!("web-share-save"),
             NoticeAction::Share => t!("web-header-share"),

@@ -41,19 +41,22 @@ mod tests {
     /// Returns a page that has followed a scene's share link from the run `#own/1`.
     fn opened() -> Page {
         let mut page = Page::default();
-        page.apply_place(NavigationAction::Arrived(Address::of_run("#own/1")));
-        page.apply_place(NavigationAction::Opened { is_latest: true });
+        page.apply_navigation(NavigationAction::Arrived(Address::of_run("#own/1")));
+        page.apply_navigation(NavigationAction::Opened { is_latest: true });
         page.open_run(None, None);
 
-        page.apply_place(NavigationAction::Arrived(Address::of_run(LINK)));
-        page.apply_place(NavigationAction::Arrived(Address::of_run(ADDRESS)));
-        page.apply_place(NavigationAction::Redirected { from: LINK.into(), to: ADDRESS.into() });
+        page.apply_navigation(NavigationAction::Arrived(Address::of_run(LINK)));
+        page.apply_navigation(NavigationAction::Arrived(Address::of_run(ADDRESS)));
+        page.apply_navigation(NavigationAction::Redirected {
+            from: LINK.into(),
+            to: ADDRESS.into(),
+        });
 
         let mut scenes = vec![SceneOutline::default(); FIRST_OWN_SCENE];
         let steps = vec![StepOutline::default(); 2];
         scenes.push(SceneOutline { link: LINK.into(), steps, ..SceneOutline::default() });
         page.scene_changed(SceneMessage::Outline(scenes));
-        page.apply_place(NavigationAction::Opened { is_latest: true });
+        page.apply_navigation(NavigationAction::Opened { is_latest: true });
         page.open_run(None, Some(SceneAddress::start_of(FIRST_OWN_SCENE)));
         page
     }

@@ -101,9 +101,9 @@ pub enum PresentAction {
 impl Page {
     /// Returns whether the user has navigated away from the current bookmark.
     pub fn off_bookmark(&self) -> bool {
-        let Some(named) = self.present.presentation.now() else { return false };
+        let Some(bookmark) = self.present.presentation.now() else { return false };
         self.present.moved
-            || self.view != named.view
+            || self.view != bookmark.view
             || self.run.details.selected.is_some()
             || self.run.time.story().is_some()
     }
@@ -145,7 +145,9 @@ impl Page {
             }
             PresentAction::Overlay(overlay) => {
                 // The link of an earlier state must not stand in for the one that is being created.
-                self.present.link.take_if(|_| overlay == Some(Overlay::StateCode));
+                if overlay == Some(Overlay::StateCode) {
+                    self.present.link = None;
+                }
                 self.present.overlay = overlay;
             }
             PresentAction::LessonText(is_shown) => self.present.shows_lesson_text = is_shown,
@@ -158,7 +160,9 @@ impl Page {
             PresentAction::Moved => {
                 self.present.moved = true;
                 // A notice without a button describes the previously displayed time.
-                self.toasts.notice.take_if(|notice| notice.back.is_none() && notice.undo.is_none());
+                self.toasts
+                    .notice
+                    .take_if(|notice| notice.button.is_none() && notice.undo.is_none());
             }
             PresentAction::Bookmark => self.bookmark_now(),
             PresentAction::BookmarkAll => self.bookmark_all(),
@@ -187,10 +191,11 @@ impl Page {
     }
 
     fn bookmark_all(&mut self) {
-        let runs = self.run.time.track.runs;
-        let milestones = self.run.time.track.branch(runs).map(|branch| branch.milestones.clone());
+        let branch_id = self.run.time.track.running_branch;
+        let milestones =
+            self.run.time.track.branch(branch_id).map(|branch| branch.milestones.clone());
         for milestone in milestones.unwrap_or_default() {
-            let bookmark = self.bookmark(runs, milestone.at);
+            let bookmark = self.bookmark(branch_id, milestone.at);
             Rc::make_mut(&mut self.present.presentation).add(bookmark);
         }
     }
@@ -199,15 +204,10 @@ impl Page {
         let view = self.view;
         let name = default_bookmark_name(&self.run.time.track, branch, at);
         let name = self.present.presentation.distinct_name(name, at);
-        let stage = &self.run.diagram_area;
-        let shown = stage.subject.key.as_ref().and_then(|_| self.board(view).focus.clone());
-        Bookmark {
-            branch,
-            at,
-            view,
-            focus: shown.or_else(|| stage.focus.get(&view).cloned()),
-            name,
-        }
+        let area = &self.run.diagram_area;
+        let shown = if area.subject.key.is_some() { self.board(view).focus.clone() } else { None };
+        let focus = shown.or_else(|| area.focus.get(&view).cloned());
+        Bookmark { branch, at, view, focus, name }
     }
 }
 

@@ -64,7 +64,7 @@ pub struct OpeningState {
     /// Whether it's a new default cluster.
     pub is_default: bool,
     /// The ID of the saved run that it replaces.
-    pub left: Option<String>,
+    pub replaced_id: Option<String>,
 }
 
 impl Page {
@@ -72,6 +72,7 @@ impl Page {
     pub(super) fn open_run(&mut self, show: Option<Subscription>, scene: Option<SceneAddress>) {
         let transition = scene.map(|address| self.transition_to(address));
         self.toasts.keep_output_offer();
+
         if self.simulator.phase == Phase::Running {
             let link = if self.navigation.is_opening() { &self.navigation.address.run } else { "" };
             self.present.presentation = Rc::new(Presentation::of_link(link));
@@ -79,7 +80,7 @@ impl Page {
             Rc::make_mut(&mut self.terminal).clear_all();
         }
         self.simulator.phase = Phase::Running;
-        if let Some(id) = self.opening.left.take()
+        if let Some(id) = self.opening.replaced_id.take()
             && scene.is_none()
         {
             self.toasts.show(saving::notice_of_left_run(&self.saving, id));
@@ -91,6 +92,7 @@ impl Page {
         if let (Some(old), Some(new)) = (self.activity.scene(), scene) {
             self.run.diagram_area.carry_over(previous.diagram_area, old.address.scene == new.scene);
         }
+
         match (scene, &self.activity) {
             (Some(address), _) => self.open_scene(address),
             (None, Activity::Tutorial(_) | Activity::Lecture(_)) => {
@@ -117,9 +119,9 @@ impl Page {
 
     /// Reports why the worker didn't open a run.
     pub(super) fn run_refused(&mut self, reason: String) {
-        let button = self.toasts.notice.take().and_then(|notice| notice.back);
-        let back = button.filter(|button| matches!(button, NoticeAction::Retry(_)));
-        self.toasts.show(Notice { back, ..Notice::bad(reason) });
+        let previous = self.toasts.notice.take().and_then(|notice| notice.button);
+        let button = previous.filter(|button| matches!(button, NoticeAction::Retry(_)));
+        self.toasts.show(Notice { button, ..Notice::bad(reason) });
         self.opening = OpeningState::default();
         self.present.lecture.request = None;
     }
@@ -133,14 +135,14 @@ impl Page {
         removed_files: &[String],
     ) {
         let resumed = std::mem::take(&mut self.opening.resumed);
-        let mut notice = repeated(moment, same, changes, removed_files, resumed);
+        let mut notice = replay_notice(moment, same, changes, removed_files, resumed);
 
         // A user who expects their latest work would take an older cluster for a loss.
-        if let Some(Notice { text, back: back @ Some(NoticeAction::Latest(_)), .. }) =
+        if let Some(Notice { text, button: button @ Some(NoticeAction::Latest(_)), .. }) =
             &self.toasts.notice
         {
             notice.text.extend([" ", text]);
-            notice.back = back.clone();
+            notice.button = button.clone();
             notice.is_about_resuming = false;
         }
         self.toasts.show_with_navigation(notice);
@@ -156,7 +158,7 @@ impl Page {
 }
 
 /// Builds the notice shown after a link has been replayed.
-fn repeated(
+fn replay_notice(
     moment: &Moment,
     same: Option<bool>,
     sentences: &[String],
@@ -180,9 +182,10 @@ fn repeated(
         Some(false) => t!("web-notice-opened-different", at, differences),
         None => t!("web-notice-opened", at),
     };
-    let back = resumed.then_some(NoticeAction::Anew);
-    let bad = same == Some(false) || !(resumed || removed_files.is_empty());
-    Notice { bad, is_about_resuming: resumed && !bad, back, ..Notice::of(text) }
+
+    let button = resumed.then_some(NoticeAction::Anew);
+    let is_error = same == Some(false) || (!resumed && !removed_files.is_empty());
+    Notice { is_error, is_about_resuming: resumed && !is_error, button, ..Notice::of(text) }
 }
 
 #[cfg(test)]
@@ -195,7 +198,7 @@ mod tests {
     fn a_file_that_the_sender_left_out_is_named_as_the_cause() {
         let moment = Moment { at: 0, trace: String::new() };
         for same in [Some(false), None] {
-            let text = repeated(&moment, same, &[], &["app/values.yaml".into()], false).text;
+            let text = replay_notice(&moment, same, &[], &["app/values.yaml".into()], false).text;
             assert!(text.contains("left out app/values.yaml") && !text.contains("version"));
         }
     }
@@ -211,7 +214,7 @@ mod tests {
 
         let notice = page.toasts.notice.unwrap();
         assert_eq!(notice.text, "Your cluster is as it was last saved. Another is newer.");
-        assert_eq!(notice.back, Some(latest));
+        assert_eq!(notice.button, Some(latest));
     }
 
     #[test]

@@ -16,7 +16,7 @@ pub(super) fn notice_of_left_run(saving: &SavingState, id: String) -> Notice {
         Some(WriteStatus::Pending) => t!("web-notice-previous-saving"),
         Some(WriteStatus::Stalled | WriteStatus::Failed) => t!("web-notice-previous-unsaved"),
     };
-    Notice { is_about_left_run: true, ..Notice::of(text).with(NoticeAction::To(id)) }
+    Notice { is_about_left_run: true, ..Notice::of(text).with(NoticeAction::Return(id)) }
 }
 
 impl Page {
@@ -35,7 +35,7 @@ impl Page {
 
         if let Some(notice) = &mut self.toasts.notice
             && notice.is_about_left_run
-            && let Some(NoticeAction::To(id)) = notice.back.clone()
+            && let Some(NoticeAction::Return(id)) = notice.button.clone()
         {
             *notice = notice_of_left_run(&self.saving, id);
         }

@@ -67,7 +67,7 @@ impl Page {
             SimulatorAction::Restarted => self.restart(),
             SimulatorAction::Booting { is_default } => self.opening.is_default = is_default,
             SimulatorAction::Resumed => self.opening.resumed = true,
-            SimulatorAction::Replaced(id) => self.opening.left = Some(id),
+            SimulatorAction::Replaced(id) => self.opening.replaced_id = Some(id),
         }
     }
 

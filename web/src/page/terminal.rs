@@ -66,7 +66,7 @@ impl Page {
         let attaches = matches!(&message, TerminalMessage::Attached(commands)
             if commands.iter().any(|command| !command.is_background));
         let shown = self.shown();
-        Rc::make_mut(&mut self.terminal).hear(message, shown);
+        Rc::make_mut(&mut self.terminal).receive(message, shown);
         self.limit_output();
 
         // Like Vim, the pager takes the whole column.
@@ -97,7 +97,7 @@ impl Page {
         let path = protocol::shell_word(file.map_or("-", |file| &file.path));
         let (branch, now) = self.shown();
         let message = TerminalMessage::Echo { line: format!("kubectl apply -f {path}") };
-        Rc::make_mut(&mut self.terminal).hear(message, (branch, now.max(self.run.edited_at)));
+        Rc::make_mut(&mut self.terminal).receive(message, (branch, now.max(self.run.edited_at)));
     }
 
     fn limit_output(&mut self) {
@@ -140,12 +140,15 @@ impl Page {
                 let (branch, _) = self.shown();
                 Rc::make_mut(&mut self.terminal).correct_time(id, (branch, at));
             }
-            None => (self.run.edited, self.run.edited_at) = (Some(number), at),
+            None => {
+                self.run.edited = Some(number);
+                self.run.edited_at = at;
+            }
         }
     }
 
     pub(super) fn offer_follow(&mut self, command_id: u32, target: FollowCommand) {
-        Rc::make_mut(&mut self.terminal).leads(command_id, target);
+        Rc::make_mut(&mut self.terminal).set_follow_target(command_id, target);
     }
 }
 
@@ -204,7 +207,7 @@ mod tests {
         }
 
         assert!(!page.terminal.save().contains("oldest"));
-        let button = page.toasts.warnings.remove(0).back;
+        let button = page.toasts.warnings.remove(0).button;
         assert!(matches!(button, Some(NoticeAction::SaveOutput(text)) if text.contains("oldest")));
 
         fill(&mut page);
@@ -244,7 +247,7 @@ mod tests {
         // Answering one leaves the other, although they have the same wording.
         page.toasts.apply(ToastAction::DismissWarning(page.toasts.warnings[1].clone()));
         let output = format!("$ kubectl\n{}", "first\n".repeat(6_000));
-        let buttons: Vec<_> = page.toasts.warnings.into_iter().map(|offer| offer.back).collect();
+        let buttons: Vec<_> = page.toasts.warnings.into_iter().map(|offer| offer.button).collect();
         assert_eq!(buttons, [Some(NoticeAction::SaveEarlierOutput(output.into()))]);
     }
 
@@ -304,7 +307,7 @@ mod tests {
     fn adding_an_example_keeps_its_diagram_in_view() {
         let mut page = Page { view: View::Ingress, ..with_expanded_diagram() };
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl apply".into() });
-        page.apply_stage(DiagramAreaAction::FocusExample(
+        page.apply_diagram_area(DiagramAreaAction::FocusExample(
             View::Ingress,
             "ingress/shop/store".into(),
         ));

@@ -15,6 +15,7 @@ pub fn lesson(name: &str) -> Box<LessonState> {
         number: 1,
         languages: Vec::new(),
     };
+
     Box::new(LessonState {
         card,
         at: 0,

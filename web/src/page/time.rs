@@ -109,7 +109,9 @@ impl TimeState {
         }
 
         let track = Rc::make_mut(&mut self.track);
-        frame.log.iter().for_each(|line| track.note(line));
+        for line in &frame.log {
+            track.add_event(line);
+        }
 
         let log = Rc::make_mut(&mut self.log);
         log.extend(frame.log);
@@ -120,14 +122,12 @@ impl TimeState {
 impl Page {
     /// Returns the branch and time being shown.
     pub fn shown(&self) -> (u32, Micros) {
-        (
-            self.run.time.look().map_or(self.run.time.track.runs, |look| look.branch),
-            self.run.time.at,
-        )
+        let time = &self.run.time;
+        (time.look().map_or(time.track.running_branch, |look| look.branch), time.at)
     }
 
     /// Returns the names of the shown branch and the compared branch.
-    pub fn names(&self) -> [AttrValue; 2] {
+    pub fn branch_names(&self) -> [AttrValue; 2] {
         let (shown, _) = self.shown();
         let other = self.run.time.compared().map_or(shown, |compared| compared.branch);
         let name = |id| self.run.time.track.branch(id).map(|branch| branch.name.clone().into());
@@ -213,16 +213,16 @@ impl Page {
         }
     }
 
-    fn set_branches(&mut self, runs: u32, all: Vec<Branch>, undo: [Option<String>; 2]) {
+    fn set_branches(&mut self, running_branch: u32, all: Vec<Branch>, undo: [Option<String>; 2]) {
         self.move_bookmarks_to(&all);
         let track = Rc::make_mut(&mut self.run.time.track);
         // An Undo button would revert an action that happened on another branch.
-        if runs != track.runs && track.branch(runs).is_some() {
+        if running_branch != track.running_branch && track.branch(running_branch).is_some() {
             self.toasts.dismiss_undo();
         }
 
         let has_other_count = all.len() != track.branches.len();
-        track.set(runs, all);
+        track.set(running_branch, all);
         track.undo = undo;
         if has_other_count {
             self.ask_about_surplus_branch();
@@ -236,22 +236,23 @@ impl Page {
             if remaining.iter().any(|branch| branch.id == bookmark.branch) {
                 return true;
             }
-            let heir = remaining
-                .iter()
-                .find(|branch| track.is_on(branch.id, bookmark.branch, bookmark.at));
-            heir.inspect(|heir| bookmark.branch = heir.id).is_some()
+            let has_moment =
+                |branch: &&Branch| track.is_on(branch.id, bookmark.branch, bookmark.at);
+            let Some(other) = remaining.iter().find(has_moment) else { return false };
+            bookmark.branch = other.id;
+            true
         });
     }
 
     /// Offers to delete the oldest branch while there are too many. Nothing is deleted unasked.
     fn ask_about_surplus_branch(&mut self) {
         let warnings = &mut self.toasts.warnings;
-        warnings.retain(|notice| !matches!(notice.back, Some(NoticeAction::DeleteBranch { .. })));
+        warnings.retain(|notice| !matches!(notice.button, Some(NoticeAction::DeleteBranch { .. })));
 
         let track = &self.run.time.track;
         if track.branches.len() > BRANCHES_MAX
             && let Some(Branch { id, name, .. }) =
-                track.branches.iter().find(|branch| branch.id != track.runs)
+                track.branches.iter().find(|branch| branch.id != track.running_branch)
         {
             let question = Notice::of(t!("web-history-too-many", max = BRANCHES_MAX, name));
             warnings
@@ -266,7 +267,7 @@ mod tests {
 
     /// Lists branches that all fork from the first one at time 10.
     fn list(page: &mut Page, ids: std::ops::RangeInclusive<u32>) {
-        let runs = *ids.end();
+        let running_branch = *ids.end();
         let all = ids.map(|id| Branch {
             id,
             name: "a".into(),
@@ -274,14 +275,14 @@ mod tests {
             end: 30,
             milestones: Vec::new(),
         });
-        page.set_branches(runs, all.collect(), [None, None]);
+        page.set_branches(running_branch, all.collect(), [None, None]);
     }
 
     #[test]
     fn past_the_limit_the_page_asks_about_the_oldest_branch() {
         let mut page = Page::default();
         list(&mut page, 0..=BRANCHES_MAX as u32);
-        let action = page.toasts.warnings[0].back.clone();
+        let action = page.toasts.warnings[0].button.clone();
         assert_eq!(action, Some(NoticeAction::DeleteBranch { id: 0, name: "a".into() }));
 
         list(&mut page, 1..=BRANCHES_MAX as u32);

@@ -6,17 +6,22 @@ use std::rc::Rc;
 use i18n::{Message, msg};
 use protocol::{Branch, LogLine, Micros, Milestone};
 
+use crate::kit::display::SECOND;
+use crate::kit::object_key::resource_of;
+
 /// The maximum number of events stored per branch.
 const LINES_MAX: usize = 2_000;
 /// The maximum number of tick intervals on the scale.
-const STEPS: u64 = 7;
+const INTERVALS_MAX: u64 = 7;
 /// The allowed tick intervals, in seconds.
-const STEP: [u64; 18] = [
+const INTERVALS_S: [u64; 18] = [
     1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600, 7_200, 14_400, 28_800, 43_200,
     86_400,
 ];
 /// The smallest tick interval when the whole run is shown, in seconds.
-const WHOLE_STEP: u64 = 20;
+const WHOLE_INTERVAL_MIN_S: u64 = 20;
+/// How much of the whole run's scale the run may fill, in percent.
+const FILL_PERCENT_MAX: u64 = 90;
 /// The minimum distance between milestone labels, as a fraction of the timeline's width. Of two
 /// closer labels, only the later one is shown.
 const LABEL_SHARE: f64 = 0.14;
@@ -43,7 +48,7 @@ pub enum Filter {
     /// Warnings only.
     Warnings,
     /// User actions and injected faults.
-    Done,
+    Actions,
     /// Events about Pods.
     Pods,
     /// Events about workload objects, such as Deployments and Jobs.
@@ -63,7 +68,7 @@ impl Filter {
     pub const CHOICES: [(Filter, Message); 8] = [
         (Filter::Everything, msg!("web-events-all")),
         (Filter::Warnings, msg!("web-events-warnings")),
-        (Filter::Done, msg!("web-events-actions")),
+        (Filter::Actions, msg!("web-events-actions")),
         (Filter::Pods, msg!("web-events-pods")),
         (Filter::Workloads, msg!("web-events-workloads")),
         (Filter::Network, msg!("web-events-network")),
@@ -72,19 +77,19 @@ impl Filter {
     ];
 
     /// Returns whether an event passes this filter.
-    pub fn takes(self, line: &LogLine, selected: Option<&str>) -> bool {
+    pub fn matches(self, line: &LogLine, selected: Option<&str>) -> bool {
         let about = line.about.as_deref();
-        let kind = about.and_then(|about| about.split('/').next());
-        let of = |kinds: &[&str]| kind.is_some_and(|kind| kinds.contains(&kind));
+        let kind = about.map(resource_of);
+        let is_about = |kinds: &[&str]| kind.is_some_and(|kind| kinds.contains(&kind));
         match self {
             Filter::Everything => true,
             Filter::Warnings => line.warning,
-            Filter::Done => about.is_none(),
-            Filter::Pods => of(&["pod"]),
-            Filter::Workloads => of(&WORKLOADS),
-            Filter::Network => of(&NETWORK),
-            Filter::Data => of(&DATA),
-            Filter::Nodes => of(&["node"]),
+            Filter::Actions => about.is_none(),
+            Filter::Pods => is_about(&["pod"]),
+            Filter::Workloads => is_about(&WORKLOADS),
+            Filter::Network => is_about(&NETWORK),
+            Filter::Data => is_about(&DATA),
+            Filter::Nodes => is_about(&["node"]),
             Filter::Selected => about.is_some() && about == selected,
         }
     }
@@ -94,7 +99,7 @@ impl Filter {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Track {
     /// The ID of the running branch.
-    pub runs: u32,
+    pub running_branch: u32,
     /// All branches, oldest first.
     pub branches: Vec<Branch>,
     /// Descriptions of the action to undo and the action to redo.
@@ -105,8 +110,8 @@ pub struct Track {
 impl Track {
     /// Adds an event to the running branch, in order of time. An event can arrive a frame after a
     /// later one.
-    pub fn note(&mut self, line: &LogLine) {
-        let lines = self.lines.entry(self.runs).or_default();
+    pub fn add_event(&mut self, line: &LogLine) {
+        let lines = self.lines.entry(self.running_branch).or_default();
         lines.insert(lines.partition_point(|other| other.at <= line.at), Rc::new(line.clone()));
         if lines.len() > LINES_MAX {
             lines.pop_front();
@@ -114,16 +119,17 @@ impl Track {
     }
 
     /// Updates the branches. A new branch inherits its parent's events up to the fork.
-    pub fn set(&mut self, runs: u32, all: Vec<Branch>) {
+    pub fn set(&mut self, running_branch: u32, all: Vec<Branch>) {
         for branch in &all {
             if !self.lines.contains_key(&branch.id)
-                && let Some((of, at)) = branch.from
+                && let Some((parent, at)) = branch.from
             {
-                let shared = self.lines(of).filter(|line| line.at <= at).cloned().collect();
+                let shared = self.lines(parent).filter(|line| line.at <= at).cloned().collect();
                 self.lines.insert(branch.id, shared);
             }
         }
-        (self.runs, self.branches) = (runs, all);
+        self.running_branch = running_branch;
+        self.branches = all;
     }
 
     /// Returns a branch's events, oldest first.
@@ -136,17 +142,17 @@ impl Track {
         self.branches.iter().find(|branch| branch.id == id)
     }
 
-    /// Returns whether time `at` on branch `of` is part of the history of `branch`.
-    pub fn is_on(&self, branch: u32, of: u32, at: Micros) -> bool {
-        branch == of || at <= self.parted(branch, of)
+    /// Returns whether time `at` on branch `origin` is part of the history of `branch`.
+    pub fn is_on(&self, branch: u32, origin: u32, at: Micros) -> bool {
+        branch == origin || at <= self.parted(branch, origin)
     }
 
-    /// Like [`Track::is_on`], for a command that was entered on branch `of`. The one that started that
+    /// Like [`Track::is_on`], for a command that was entered on branch `origin`. The one that started that
     /// branch has the time of the fork, but no older branch has it.
-    pub fn has_command(&self, branch: u32, of: u32, at: Micros) -> bool {
-        let fork = self.branch(of).and_then(|of| of.from);
-        let has_started_newer = branch < of && fork.is_some_and(|(_, forked)| forked == at);
-        self.is_on(branch, of, at) && !has_started_newer
+    pub fn has_command(&self, branch: u32, origin: u32, at: Micros) -> bool {
+        let fork = self.branch(origin).and_then(|origin| origin.from);
+        let has_started_newer = branch < origin && fork.is_some_and(|(_, forked)| forked == at);
+        self.is_on(branch, origin, at) && !has_started_newer
     }
 
     /// Returns the time at which two branches diverged.
@@ -167,19 +173,22 @@ pub struct Scale {
 impl Scale {
     /// Returns a scale from the start of the run to somewhat past `now`.
     pub fn whole(now: Micros) -> Scale {
-        let fits = |step: &u64| *step >= WHOLE_STEP && now <= *step * STEPS * 900_000;
-        let last = STEP[STEP.len() - 1];
-        let step = STEP.into_iter().find(fits).unwrap_or_else(|| {
-            // Beyond about a week, the interval is a whole number of days.
-            (now / (STEPS * 900_000) / last + 1) * last
-        });
-        Scale { from: 0, to: step * STEPS * 1_000_000 }
+        // How much of the run fits on the scale for each second of its interval.
+        const CAPACITY: Micros = INTERVALS_MAX * SECOND * FILL_PERCENT_MAX / 100;
+        const DAY_S: u64 = 86_400;
+
+        let fits =
+            |interval: &u64| *interval >= WHOLE_INTERVAL_MIN_S && now <= *interval * CAPACITY;
+        // Beyond about a week, the interval is a whole number of days.
+        let days = now / CAPACITY / DAY_S + 1;
+        let interval = INTERVALS_S.into_iter().find(fits).unwrap_or(days * DAY_S);
+        Scale { from: 0, to: interval * INTERVALS_MAX * SECOND }
     }
 
     /// Returns a range from just before a scene's first action. It doubles whenever `now` outgrows it.
     pub fn of_scene(first_action: Option<Micros>, now: Micros) -> Scale {
-        const LEAD: Micros = 3_000_000;
-        const LENGTH_MIN: Micros = 20_000_000;
+        const LEAD: Micros = 3 * SECOND;
+        const LENGTH_MIN: Micros = 20 * SECOND;
 
         let from = first_action.map_or(0, |at| at.saturating_sub(LEAD));
         let lengths = now.saturating_sub(from) / LENGTH_MIN + 1;
@@ -197,30 +206,31 @@ impl Scale {
         self.from + (span * share.clamp(0.0, 1.0)) as Micros
     }
 
-    /// Returns the position and time of each tick.
-    pub fn times(self) -> impl Iterator<Item = (f64, Micros)> {
+    /// Returns the time of each tick.
+    pub fn ticks(self) -> impl Iterator<Item = Micros> {
         let span = self.to - self.from;
-        let fits = |step: &u64| span <= *step * STEPS * 1_000_000;
-        let step = STEP.into_iter().find(fits).map_or(span / STEPS, |step| step * 1_000_000).max(1);
-        let first = self.from.div_ceil(step);
-        (first..=self.to / step).map(move |at| (self.share(at * step), at * step))
+        let mut intervals = INTERVALS_S.into_iter().map(|seconds| seconds * SECOND);
+        let fitting = intervals.find(|interval| span <= interval * INTERVALS_MAX);
+        let interval = fitting.unwrap_or(span / INTERVALS_MAX).max(1);
+
+        (self.from.div_ceil(interval)..=self.to / interval).map(move |tick| tick * interval)
     }
 
     /// Returns the width that each milestone's label may take, as a share of the scale, or `None` if
     /// the label doesn't fit. Among close milestones, the latest wins.
     pub fn label_widths(self, milestones: &[Milestone]) -> Vec<Option<f64>> {
         let mut next = f64::INFINITY;
-        let mut out = Vec::with_capacity(milestones.len());
+        let mut widths = Vec::with_capacity(milestones.len());
         for milestone in milestones.iter().rev() {
             let at = self.share(milestone.at);
             let fits = next - at >= LABEL_SHARE;
-            out.push(fits.then(|| (next.min(1.0) - at).max(LABEL_SHARE)));
+            widths.push(fits.then(|| (next.min(1.0) - at).max(LABEL_SHARE)));
             if fits {
                 next = at;
             }
         }
-        out.reverse();
-        out
+        widths.reverse();
+        widths
     }
 }
 
@@ -245,7 +255,7 @@ mod tests {
         assert!(seconds(40 * 86_400) > 40 * 86_400);
         let times = |from: u64, to: u64| {
             let scale = Scale { from: from * 1_000_000, to: to * 1_000_000 };
-            scale.times().map(|(_, at)| at / 1_000_000).collect::<Vec<_>>()
+            scale.ticks().map(|at| at / 1_000_000).collect::<Vec<_>>()
         };
         assert_eq!(times(0, 140), [0, 20, 40, 60, 80, 100, 120, 140]);
         assert_eq!(times(33, 45), [34, 36, 38, 40, 42, 44]);
@@ -264,15 +274,17 @@ mod tests {
     fn branch_inherits_events_up_to_the_fork() {
         let mut track = Track::default();
         track.set(0, vec![branch(0, None)]);
-        [10, 30].iter().for_each(|at| track.note(&line(*at, "pod/a", false)));
+        for at in [10, 30] {
+            track.add_event(&line(at, "pod/a", false));
+        }
         let all = vec![branch(0, None), branch(1, Some((0, 20))), branch(2, Some((1, 15)))];
         track.set(1, all);
-        track.note(&line(25, "pod/b", false));
+        track.add_event(&line(25, "pod/b", false));
         let times = |id| track.lines(id).map(|line| line.at).collect::<Vec<_>>();
         assert_eq!((times(0), times(1)), (vec![10, 30], vec![10, 25]));
         assert_eq!(track.parted(0, 2), 15);
         assert_eq!(
-            [(2, 15), (2, 16), (0, 90)].map(|(of, at)| track.is_on(0, of, at)),
+            [(2, 15), (2, 16), (0, 90)].map(|(origin, at)| track.is_on(0, origin, at)),
             [true, false, true]
         );
     }
@@ -280,7 +292,9 @@ mod tests {
     #[test]
     fn events_stay_sorted_by_time() {
         let mut track = Track::default();
-        [10, 0, 30, 20].iter().for_each(|at| track.note(&line(*at, "pod/a", false)));
+        for at in [10, 0, 30, 20] {
+            track.add_event(&line(at, "pod/a", false));
+        }
         assert_eq!(track.lines(0).map(|line| line.at).collect::<Vec<_>>(), [0, 10, 20, 30]);
     }
 
@@ -295,12 +309,13 @@ mod tests {
     #[test]
     fn filters_match_their_labels() {
         let taken = |line: &LogLine| {
-            let all =
-                Filter::CHOICES.into_iter().filter(|(filter, _)| filter.takes(line, Some("pod/a")));
+            let all = Filter::CHOICES
+                .into_iter()
+                .filter(|(filter, _)| filter.matches(line, Some("pod/a")));
             all.map(|(_, words)| words.text()).collect::<Vec<_>>().join(", ")
         };
         assert_eq!(taken(&line(0, "pod/a", false)), "Everything, Pods");
-        assert!(Filter::Selected.takes(&line(0, "pod/a", false), Some("pod/a")));
+        assert!(Filter::Selected.matches(&line(0, "pod/a", false), Some("pod/a")));
         assert_eq!(taken(&line(0, "node/a", true)), "Everything, Warnings, Nodes");
         assert_eq!(taken(&line(0, "cronjob/a/b", false)), "Everything, Workloads");
         let done = LogLine { about: None, ..line(0, "", true) };

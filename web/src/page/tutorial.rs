@@ -92,7 +92,9 @@ impl Page {
             TutorialAction::Read(anchor) => tutorial.anchor = anchor,
             TutorialAction::DirectoryChanged => tutorial.change_directory = None,
             TutorialAction::ChooseScene(scene) => {
-                let Some(anchor) = tutorial.section().map(|it| it.anchor.clone()) else { return };
+                let Some(anchor) = tutorial.section().map(|section| section.anchor.clone()) else {
+                    return;
+                };
                 Rc::make_mut(&mut tutorial.chosen_scenes).insert(anchor, scene);
 
                 if scene.is_some() {

@@ -67,7 +67,8 @@ pub struct Visit {
 impl Page {
     /// Begins a visit, or ends it for `None`.
     pub(super) fn set_guest(&mut self, guest: Option<Guest>) {
-        let (place, draft) = (self.navigation.clone(), self.editor.draft.clone());
+        let navigation = self.navigation.clone();
+        let draft = self.editor.draft.clone();
         let saving = self.saving.clone();
         if let Some(visit) = self.visit.take() {
             *self = Rc::unwrap_or_clone(visit.home);
@@ -94,7 +95,7 @@ impl Page {
             self.visit = Some(Visit { guest, mode, home });
         }
 
-        self.navigation = place;
+        self.navigation = navigation;
         self.saving = saving;
         self.editor.draft = draft;
         if self.visit.is_none() {

@@ -17,11 +17,13 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::kit::field::Field;
+use crate::kit::object_key::name_of;
 use crate::kit::select::Select;
 use crate::page::{Action, BrowserState, Bus};
 use crate::platform::focus::focus_now;
+use crate::widgets::buttons::page_button;
 use crate::widgets::follow::Follow;
-use requests::{RequestList, RequestPath, is_listed, name_of};
+use requests::{RequestList, RequestPath, is_listed};
 
 /// The interval of auto-reload, in wall-clock milliseconds.
 const RELOAD_MS: u32 = 1_000;
@@ -90,13 +92,16 @@ pub fn Browser(props: &BrowserProps) -> Html {
     // The newer of a selection and an opened address decides whether the list is limited.
     let shown = use_state_eq(|| UpperPane::Default);
     let is_limited = use_state_eq(|| true);
+
     {
-        let (shown, is_limited) = (shown.setter(), is_limited.setter());
+        let shown = shown.setter();
+        let is_limited = is_limited.setter();
         use_effect_with(page.map(|page| page.navigations), move |_| {
             shown.set(UpperPane::Default);
             is_limited.set(false);
         });
     }
+
     {
         let is_limited = is_limited.setter();
         use_effect_with(props.subject.clone(), move |_| is_limited.set(true));
@@ -113,12 +118,10 @@ pub fn Browser(props: &BrowserProps) -> Html {
     let selected_id = selected.as_ref().map(|trace| trace.id);
 
     let show = Callback::from(move |next: UpperPane| shown.set(next));
-    let onselect =
-        show.reform(
-            move |id| {
-                if Some(id) == selected_id { UpperPane::Page } else { UpperPane::Request(id) }
-            },
-        );
+    let onselect = show.reform(move |id| {
+        // A click on the selected request returns to the page.
+        if Some(id) == selected_id { UpperPane::Page } else { UpperPane::Request(id) }
+    });
     let onclose = show.reform(|()| {
         focus_now(".traces [aria-pressed=true]");
         UpperPane::Page
@@ -170,23 +173,21 @@ struct AddressBarProps {
 #[component]
 fn AddressBar(props: &AddressBarProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let (address, reloads) = (use_node_ref(), use_state(|| true));
+    let address = use_node_ref();
+    let reloads = use_state(|| true);
     let page = props.state.page.as_ref();
-    {
-        let send = bus.send.clone();
-        use_effect_with(
-            (props.open, *reloads, page.is_none()),
-            move |&(is_open, reloads, is_empty)| {
-                let refresh = move || send.emit(Command::Browser(BrowserCommand::Refresh));
-                if is_open && is_empty {
-                    refresh();
-                }
-                let timer =
-                    (is_open && (reloads || is_empty)).then(|| Interval::new(RELOAD_MS, refresh));
-                move || drop(timer)
-            },
-        );
-    }
+
+    let is_empty = page.is_none();
+    let send = bus.send.clone();
+    use_effect_with((props.open, *reloads, is_empty), move |&(is_open, reloads, is_empty)| {
+        let refresh = move || send.emit(Command::Browser(BrowserCommand::Refresh));
+        if is_open && is_empty {
+            refresh();
+        }
+        let timer = (is_open && (reloads || is_empty)).then(|| Interval::new(RELOAD_MS, refresh));
+        move || drop(timer)
+    });
+
     {
         // A typed address can redirect to the page that is already open, which leaves the URL as it was.
         let address = address.clone();
@@ -196,9 +197,10 @@ fn AddressBar(props: &AddressBarProps) -> Html {
             }
         });
     }
+
     let enter = {
-        let (bus, address) = (bus.clone(), address.clone());
-        Callback::from(move |()| {
+        let address = address.clone();
+        bus.callback(move |bus, ()| {
             if let Some(input) = address.cast::<HtmlInputElement>() {
                 bus.browse(&input.value());
             }
@@ -238,13 +240,17 @@ fn ClientSelect(props: &ClientSelectProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let chosen = use_state(AttrValue::default);
     let page = props.state.page.as_ref();
+
     {
         // The worker forgets the choice when it boots another cluster, which also clears the page.
         let chosen = chosen.setter();
-        use_effect_with(page.is_none(), move |empty| {
-            empty.then(|| chosen.set(AttrValue::default()));
+        use_effect_with(page.is_none(), move |is_empty| {
+            if *is_empty {
+                chosen.set(AttrValue::default());
+            }
         });
     }
+
     let automatic = match page.filter(|page| chosen.is_empty() && !page.client.is_empty()) {
         Some(page) => t!("browser-client-chosen", client = page.client).into(),
         None => t!("browser-client-automatic").into(),
@@ -254,6 +260,7 @@ fn ClientSelect(props: &ClientSelectProps) -> Html {
     for Choice { key, label } in page.iter().flat_map(|page| &page.clients) {
         options.push((key.clone().into(), label.clone().into()));
     }
+
     let value = (*chosen).clone();
     let url = page.map(|page| page.url.clone());
     let onchoose = Callback::from(move |key: String| {
@@ -268,15 +275,14 @@ fn ClientSelect(props: &ClientSelectProps) -> Html {
 }
 
 /// Renders a button that calls `act`.
-fn button(class: &'static str, label: String, bus: &Bus, act: Rc<dyn Fn(&Bus)>) -> Html {
+fn button(class: &'static str, label: String, bus: &Bus, act: impl Fn(&Bus) + 'static) -> Html {
     let bus = bus.clone();
     html! { <button type="button" {class} onclick={move |_: MouseEvent| act(&bus)}>{ label }</button> }
 }
 
 /// Renders a button that selects an object.
 fn inspect(class: &'static str, label: &str, key: &str, bus: &Bus) -> Html {
-    let select = Action::Select(Some(key.into()));
-    button(class, label.into(), bus, Rc::new(move |bus| bus.act.emit(select.clone())))
+    page_button(class, label, Action::Select(Some(key.into())), bus)
 }
 
 fn empty(props: &BrowserProps, bus: &Bus) -> Html {
@@ -287,20 +293,22 @@ fn empty(props: &BrowserProps, bus: &Bus) -> Html {
             bus.browse(&url);
             focus_now(RELOAD_BUTTON);
         };
-        button("button primary", label, bus, Rc::new(load))
+        button("button primary", label, bus, load)
     });
+
     let demo = |bus: &Bus| {
         bus.run.emit(DEMO_COMMAND.into());
         bus.perform(&protocol::UserAction::Open(DEMO_URL.into()));
         focus_now(RELOAD_BUTTON);
     };
+
     html! {
         <div class="browser-message">
             <p>{ t!("browser-empty") }</p>
             <p>
                 { offer }
                 if props.lesson_url.is_none() {
-                    { button("button", t!("browser-demo").into(), bus, Rc::new(demo)) }
+                    { button("button", t!("browser-demo").into(), bus, demo) }
                 }
             </p>
         </div>
@@ -319,6 +327,7 @@ fn content(page: &WebPage, bus: &Bus) -> Html {
             </div>
         };
     };
+
     html! {
         <>
             if page.is_html {
@@ -362,6 +371,7 @@ fn Sandbox(props: &SandboxProps) -> Html {
     let frame = use_node_ref();
     let navigate =
         use_memo((), |()| Closure::<dyn Fn(String)>::new(move |url: String| bus.browse(&url)));
+
     {
         let frame = frame.clone();
         use_effect_with(props.clone(), move |SandboxProps { html, css }| {

@@ -20,7 +20,7 @@ use i18n::t;
 use protocol::{Item, Key, View};
 use yew::prelude::*;
 
-use crate::kit::display::KindName;
+use crate::kit::display::{KindName, SECOND};
 use crate::page::{Bus, DetailsState, Page, ShownManifest, Tab};
 use crate::platform::dom::found;
 use crate::platform::focus::DETAILS;
@@ -36,7 +36,7 @@ use tour::{Tour, TourProps};
 #[derive(Clone, PartialEq, Properties)]
 pub struct DetailsProps {
     /// The selection and the cluster's problems.
-    side: DetailsState,
+    details: DetailsState,
     /// The selected item of the diagram.
     item: Option<Rc<Item>>,
     /// Whether another diagram shows the selection better.
@@ -55,16 +55,16 @@ pub struct DetailsProps {
 impl DetailsProps {
     /// Collects the state of Details.
     pub fn of(page: &Page) -> DetailsProps {
-        let side = page.shown_side();
-        let selected = side.selected.as_ref();
+        let details = page.shown_details();
+        let selected = details.selected.as_ref();
 
-        let has_own_diagram = match (&side.inspection, selected) {
-            (Some(inspection), _) => !inspection.gone && page.has_closer_diagram(),
+        let has_own_diagram = match (&details.inspection, selected) {
+            (Some(inspection), _) => !inspection.gone && page.can_open_selected_diagram(),
             (None, Some(key)) => page.opened_by_click(key).is_some(),
             (None, None) => false,
         };
         let shows_events =
-            if selected.is_some() { side.inspection.is_some() } else { side.shows_events };
+            if selected.is_some() { details.inspection.is_some() } else { details.shows_events };
 
         DetailsProps {
             item: selected.and_then(|key| page.item(key)),
@@ -73,8 +73,8 @@ impl DetailsProps {
             manifest: page.manifest(),
             log: (shows_events && page.shows(Tab::Details)).then(|| Log::of(page)),
             tour: TourProps::of(page),
-            now_s: page.run.time.at / 1_000_000,
-            side,
+            now_s: page.run.time.at / SECOND,
+            details,
         }
     }
 }
@@ -93,22 +93,22 @@ fn subject(page: &Page) -> Option<(Key, String)> {
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let side = &props.side;
-    use_start_of_page(side);
+    let details = &props.details;
+    use_start_of_page(details);
 
-    let (heading, top) = match (&side.selected, &side.inspection) {
+    let (heading, top) = match (&details.selected, &details.inspection) {
         (None, _) => overview(props, &bus),
         (Some(_), Some(inspection)) => (
             Heading::of_object(inspection),
             html! {
-                <ObjectStatus inspection={inspection.clone()} written={side.written.clone()}
+                <ObjectStatus inspection={inspection.clone()} written={details.written.clone()}
                     has_own_diagram={props.has_own_diagram} />
             },
         ),
         (Some(key), None) => component::describe(key, props, &bus),
     };
-    let is_overview = side.selected.is_none();
-    let has_objects = is_overview && props.tour.is_none() || side.inspection.is_some();
+    let is_overview = details.selected.is_none();
+    let has_objects = (is_overview && props.tour.is_none()) || details.inspection.is_some();
 
     html! {
         <div class="details">
@@ -116,12 +116,12 @@ pub fn Details(props: &DetailsProps) -> Html {
             <div id="details-page" tabindex="0" role="group" aria-label={t!("web-details")}>
                 <div class="status">{ top }</div>
                 if has_objects {
-                    <ManifestSection state={props.manifest.clone()} inspection={side.inspection.clone()}
-                        is_open={side.shows_manifest} />
+                    <ManifestSection state={props.manifest.clone()} inspection={details.inspection.clone()}
+                        is_open={details.shows_manifest} />
                     if let Some(log) = props.log.clone() {
-                        <Events {log} inspection={side.inspection.clone()} />
+                        <Events {log} inspection={details.inspection.clone()} />
                     }
-                    { for side.inspection.as_deref().map(object::logs) }
+                    { for details.inspection.as_deref().map(object::logs) }
                 }
             </div>
         </div>
@@ -134,7 +134,7 @@ fn overview(props: &DetailsProps, bus: &Bus) -> (Heading, Html) {
         return (Heading::plain(t!("guide-label")), html! { <Tour ..tour /> });
     }
 
-    let list = &props.side.problems;
+    let list = &props.details.problems;
     let links = html! {
         <div class="section-links">
             if let Some((key, title)) = &props.subject {
@@ -152,12 +152,12 @@ fn overview(props: &DetailsProps, bus: &Bus) -> (Heading, Html) {
 
 /// Starts each selection at the top of its page, or at its manifest if the user was reading one.
 #[hook]
-fn use_start_of_page(side: &DetailsState) {
+fn use_start_of_page(details: &DetailsState) {
     // During the first render of a selection, the document still has the previous page.
-    let was_reading = *use_memo(side.selected.clone(), |_| is_reading_manifest());
-    let stays_in_manifest = was_reading && side.shows_manifest;
+    let was_reading = *use_memo(details.selected.clone(), |_| is_reading_manifest());
+    let stays_in_manifest = was_reading && details.shows_manifest;
 
-    use_effect_with((side.selected.clone(), side.inspection.is_some()), move |_| {
+    use_effect_with((details.selected.clone(), details.inspection.is_some()), move |_| {
         if let Some(page) = found(DETAILS) {
             page.set_scroll_top(0);
         }

@@ -7,25 +7,26 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use i18n::t;
-use js_sys::{Array, Function, Reflect};
+use js_sys::Array;
 use protocol::{
     AppliedLine, AuthorCommand, Command, CursorRequest, FileCommand, FileView, FollowCommand,
     Problem, TutorialCommand,
 };
 use serde::{Deserialize, Serialize};
+use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 use crate::page::{
     Action, Applied, Bus, ClickedPart, LayoutAction, NavigationAction, Notice, SceneCheck,
     ScenePreviewAction, ScenePreviewState, Tab,
 };
+use crate::platform::js::global_function;
 use crate::widgets::follow::Follow;
 use crate::widgets::prompt::KeyRow;
 
 /// Marks the text as a lesson file, whose edits update the running lesson.
-const LESSON: &str = "kind: Lesson";
+const LESSON_MARKER: &str = "kind: Lesson";
 /// The debounce delay before an edited lesson is sent to the worker.
 const REVISE_MS: u32 = 400;
 
@@ -102,6 +103,7 @@ pub fn Editor(props: &EditorProps) -> Html {
         let worker = Closure::<dyn Fn() -> JsValue>::new(move || worker.emit(()).into());
         [request_handler(bus.clone()), message.into_js_value(), worker.into_js_value()]
     });
+
     {
         let host = host.clone();
         use_effect_with((props.clone(), bus.language.clone()), move |(props, language)| {
@@ -111,7 +113,7 @@ pub fn Editor(props: &EditorProps) -> Html {
 
     let lines = props.applied.as_ref().map_or(&[][..], |applied| &applied.lines);
     let problems = props.applied.as_ref().map_or(&[][..], |applied| &applied.problems);
-    let is_lesson = props.files.file.as_ref().is_some_and(|file| file.text.contains(LESSON));
+    let is_lesson = props.files.file.as_ref().is_some_and(|file| file.text.contains(LESSON_MARKER));
     let markdown_file = props.files.file.as_ref().and_then(|file| {
         // Below a manifest, the result of applying it needs the space.
         let has_space = lines.is_empty() && problems.is_empty();
@@ -155,8 +157,7 @@ fn update_script(
     state: &ScriptState<'_>,
     [request, message, worker]: &[JsValue; 3],
 ) -> Option<JsValue> {
-    let update: Function =
-        Reflect::get(&js_sys::global(), &"orreryEditor".into()).ok()?.dyn_into().ok()?;
+    let update = global_function("orreryEditor")?;
     let state = serde_wasm_bindgen::to_value(state).ok()?;
     let arguments = Array::of5(&host.get()?.into(), &state, request, message, worker);
     update.apply(&JsValue::NULL, &arguments).ok()
@@ -168,7 +169,7 @@ fn request_handler(bus: Bus) -> JsValue {
     let handle = move |request: JsValue| match serde_wasm_bindgen::from_value(request) {
         Ok(ScriptRequest::Files(command)) => {
             if let FileCommand::Edit { text, .. } = &*command
-                && text.contains(LESSON)
+                && text.contains(LESSON_MARKER)
             {
                 // Replacing the timer cancels the previous update.
                 let revise = Command::Author(AuthorCommand::Revise(text.clone()));
@@ -222,6 +223,7 @@ fn problem_item(problem: &Problem) -> Html {
         0 => t!("web-editor-line", line),
         _ => t!("web-editor-line-column", line, column),
     };
+
     html! {
         <li class="problem">
             if line > 0 {
@@ -249,8 +251,7 @@ fn message(id: String) -> String {
 
 /// Returns a click handler that opens a Markdown file of the current run as a tutorial.
 pub fn read_as_tutorial(bus: &Bus, path: String) -> Callback<MouseEvent> {
-    let bus = bus.clone();
-    Callback::from(move |_| {
+    bus.callback(move |bus, _| {
         bus.act.emit(Action::Navigation(NavigationAction::ReadHere));
         bus.send.emit(Command::Tutorial(TutorialCommand::Open(path.clone())));
     })
@@ -258,8 +259,7 @@ pub fn read_as_tutorial(bus: &Bus, path: String) -> Callback<MouseEvent> {
 
 /// Returns a click handler that sends a file command and shows the editor.
 pub fn edit_file(bus: &Bus, command: FileCommand) -> Callback<MouseEvent> {
-    let bus = bus.clone();
-    Callback::from(move |_| {
+    bus.callback(move |bus, _| {
         bus.send.emit(Command::Files(command.clone()));
         bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
     })

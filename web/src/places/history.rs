@@ -16,6 +16,9 @@ use crate::platform::deferred;
 use crate::runs::presentation::Presentation;
 use crate::widgets::buttons::{futures_button, time_button};
 
+/// The maximum number of steps in the History tab.
+const STEPS_MAX: usize = 200;
+
 /// Properties of [`Branches`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct BranchesProps {
@@ -34,6 +37,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
     if track.branches.len() < 2 {
         return Html::default();
     }
+
     html! {
         <details class="menu branches">
             <summary class="button" aria-label={t!("web-history-branches", count = track.branches.len())}>
@@ -41,7 +45,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
                 { track.branches.len() }
             </summary>
             <div class="popup up">
-                { deferred::panel(|| branch_list(track, props.look.unwrap_or(track.runs), &bus)) }
+                { deferred::panel(|| branch_list(track, props.look.unwrap_or(track.running_branch), &bus)) }
             </div>
         </details>
     }
@@ -50,10 +54,9 @@ pub fn Branches(props: &BranchesProps) -> Html {
 /// Renders each branch with its buttons. `shown` is the branch being viewed.
 fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
     let row = |branch: &protocol::Branch| {
-        let (send, id, end) = (bus.send.clone(), branch.id, branch.end);
-        let typed = Callback::from(move |name: String| {
-            send.emit(Command::Time(TimeCommand::Rename { branch: id, name }));
-        });
+        let protocol::Branch { id, end, .. } = *branch;
+        let typed =
+            bus.send.reform(move |name| Command::Time(TimeCommand::Rename { branch: id, name }));
         let delete = {
             let bus = bus.clone();
             let action = NoticeAction::DeleteBranch { id, name: branch.name.clone() };
@@ -66,7 +69,7 @@ fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
             <li key={id}>
                 <Field value={branch.name.clone()} {typed} label={t!("web-history-branch-name", number = id + 1)} />
                 <span class="quiet">{ from }</span>
-                if id == track.runs {
+                if id == track.running_branch {
                     <span class="quiet">{ t!("web-history-branch-current") }</span>
                 } else {
                     if shown != id {
@@ -81,9 +84,6 @@ fn branch_list(track: &Track, shown: u32, bus: &Bus) -> Html {
     };
     html! { <ul>{ for track.branches.iter().map(row) }</ul> }
 }
-
-/// The maximum number of steps in the History tab.
-const STEPS_MAX: usize = 200;
 
 /// Properties of [`HistoryTab`].
 #[derive(Clone, PartialEq, Properties)]
@@ -113,7 +113,7 @@ impl HistoryTabProps {
 pub fn HistoryTab(HistoryTabProps { track, presentation, branch, past }: &HistoryTabProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let steps: Vec<_> =
-        track.branch(*branch).into_iter().flat_map(|it| &it.milestones).rev().collect();
+        track.branch(*branch).into_iter().flat_map(|branch| &branch.milestones).rev().collect();
     let current = past.and_then(|past| steps.iter().position(|step| step.at <= past));
 
     let row = |(index, step): (usize, &&Milestone)| {
@@ -127,6 +127,7 @@ pub fn HistoryTab(HistoryTabProps { track, presentation, branch, past }: &Histor
             </li>
         }
     };
+
     let note = match past {
         Some(_) => t!("web-history-read-only"),
         None if steps.is_empty() => t!("web-history-empty"),

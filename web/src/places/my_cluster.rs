@@ -49,13 +49,11 @@ pub fn MyClusterMenu(props: &MyClusterMenuProps) -> Html {
         (None, Some(run)) if !run.text("text").is_empty() => t!("web-clusters-saved"),
         (None, _) => t!("web-clusters-unchanged"),
     };
-    let save = {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| {
-            close_menu(SUMMARY);
-            backup::download_live(&bus, &id);
-        })
-    };
+
+    let save = bus.callback(move |bus, _: MouseEvent| {
+        close_menu(SUMMARY);
+        backup::download_live(bus, &id);
+    });
     let dialog_item = |label, action| {
         html! { <li><button type="button" onclick={open_dialog(SUMMARY, action, &bus)}>{ label }</button></li> }
     };
@@ -85,7 +83,8 @@ pub fn MyClusterMenu(props: &MyClusterMenuProps) -> Html {
 }
 
 fn other_cluster(run: &JsRecord, bus: &Bus) -> Html {
-    let (id, bus) = (run.text("id"), bus.clone());
+    let id = run.text("id");
+    let bus = bus.clone();
     let onclick = move |_| {
         close_menu(SUMMARY);
         open_run::reopen(&bus, &id);

@@ -9,7 +9,6 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Command, Export, Item, LinkCommand, View};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::gate::clipboard::copy;
@@ -17,6 +16,7 @@ use crate::gate::{Cleared, use_gate};
 use crate::kit::display::kind_and_name;
 use crate::operations::sharing::open_share_dialog;
 use crate::page::{Action, Bus, DialogAction, ShareState, use_language};
+use crate::platform::dom::input_value;
 use crate::runs::location::url;
 use folds::Folds;
 pub use local_address::LocalAddress;
@@ -101,9 +101,7 @@ pub fn AnswerForm(props: &AnswerProps) -> Html {
 
 fn store_in(text: &UseStateHandle<String>) -> Callback<InputEvent> {
     let text = text.setter();
-    Callback::from(move |event: InputEvent| {
-        text.set(event.target_unchecked_into::<HtmlInputElement>().value())
-    })
+    Callback::from(move |event: InputEvent| text.set(input_value(&event)))
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -145,7 +143,8 @@ fn Link(props: &LinkProps) -> Html {
 
     let awaits_copy = use_state_eq(|| false);
     let copied = use_state_eq(|| None::<Cleared>);
-    let (set_awaits, set_copied) = (awaits_copy.setter(), copied.setter());
+    let set_awaits = awaits_copy.setter();
+    let set_copied = copied.setter();
     use_effect_with((link.clone(), *awaits_copy), move |(link, awaits_copy)| {
         if *awaits_copy && let Some(link) = link.as_ref() {
             set_copied.set(copy(link).then(|| link.clone()));
@@ -199,7 +198,8 @@ fn use_renewed_link(share: &ShareState, message: &Option<LinkCommand>, bus: &Bus
     let has_arrived = share.fragment.is_some() && !share.is_renewing;
     let is_outdated = has_arrived && share.message != *message;
 
-    let (bus, from_start) = (bus.clone(), share.from_start);
+    let bus = bus.clone();
+    let from_start = share.from_start;
     use_effect_with(is_outdated.then(|| message.clone()), move |message| {
         if let Some(message) = message.clone() {
             bus.act.emit(Action::Dialog(DialogAction::RenewLink(message.clone())));

@@ -8,18 +8,21 @@ mod undo;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Clock, ClockState, Command, FollowState, Key, Look, Micros, Speed};
+use protocol::{ClockState, Command, FollowState, Key, Look, Micros, Speed};
 use yew::prelude::*;
 
 use crate::kit::display::moment;
 use crate::operations::speed::nudge_speed;
 use crate::page::{Bus, Filter, Track};
 use crate::platform::deferred;
-use crate::platform::keys::{Shortcut, shortcut_for};
+use crate::platform::keys::{Playback, Shortcut, shortcut_for};
 use crate::widgets::follow::Caption;
 pub use slider::Slider;
 use speed_menu::SpeedMenu;
 use undo::Undo;
+
+/// Below this share of the chosen speed, the timeline shows the actual one.
+const LAG_SHARE: f64 = 0.8;
 
 /// Properties of [`Timeline`].
 #[derive(Clone, PartialEq, Properties)]
@@ -47,7 +50,8 @@ pub struct TimelineProps {
 pub fn Timeline(props: &TimelineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let onkeydown = {
-        let (send, clock) = (bus.send.clone(), props.clock);
+        let send = bus.send.clone();
+        let clock = props.clock;
         Callback::from(move |event: KeyboardEvent| on_key(&event, &send, clock))
     };
 
@@ -80,7 +84,7 @@ fn pace(clock: &ClockState) -> String {
     match clock.speed {
         _ if !clock.playing => t!("web-timeline-paused").into(),
         // Show the actual speed when the simulator can't keep up.
-        Speed::Times(times) if clock.rate > 0.0 && clock.rate < times * 0.8 => {
+        Speed::Times(times) if clock.rate > 0.0 && clock.rate < times * LAG_SHARE => {
             t!("web-timeline-rate", rate = format!("{:.1}", clock.rate))
         }
         Speed::Times(_) => t!("web-timeline-live").into(),
@@ -90,10 +94,7 @@ fn pace(clock: &ClockState) -> String {
 
 /// Renders the button that pauses or resumes the clock.
 pub fn play(playing: bool, disabled: bool, bus: &Bus) -> Html {
-    let send = bus.send.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        send.emit(Command::Clock(if playing { Clock::Pause } else { Clock::Play }));
-    });
+    let onclick = bus.send.reform(move |_: MouseEvent| Playback::Toggle.command(playing));
     let d = if playing { "M3.5 2h3v12h-3zM9.5 2h3v12h-3z" } else { "M4 1.5 14 8 4 14.5z" };
     html! {
         <button type="button" class="hand play" {onclick} {disabled} aria-label={if playing { t!("web-timeline-pause") } else { t!("web-timeline-resume") }}>

@@ -141,8 +141,10 @@ fn loaded_count() -> usize {
 /// Returns the number of loaded modules, and renders again when another one arrives.
 #[hook]
 pub fn use_loaded_count() -> usize {
-    let (update, count) = (use_force_update(), loaded_count());
+    let update = use_force_update();
+    let count = loaded_count();
     use_window_event_while(count < modules::COUNT, LOADED_EVENT, move |_| update.force_update());
+
     // The event could have fired between this render and the effect that adds the listener.
     let update = use_force_update();
     use_effect_with(count, move |count| {

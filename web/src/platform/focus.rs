@@ -6,13 +6,22 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 
 use crate::platform::deferred;
-use crate::platform::dom::{self, found};
+use crate::platform::dom::{self, found, matches_selector};
 
 /// Selects the diagram, which has the focus whenever no control needs it.
 pub const DIAGRAM: &str = ".stage [role=application]";
 
 /// Selects the part of Details that scrolls and takes the focus.
 pub const DETAILS: &str = "#details-page";
+
+/// Selects the prompt of the terminal's open tab.
+pub const PROMPT: &str = "#command";
+
+/// Selects the editor's host element, which passes the focus on to the text.
+pub const EDITOR: &str = ".editor .rich";
+
+/// Selects the one row of the object tree that is a tab stop.
+pub const OBJECT_TREE: &str = "[role=treeitem][tabindex='0']";
 
 /// An element can't take the focus until it's visible, so a request is tried several times.
 const RETRIES: u32 = 20;
@@ -28,7 +37,7 @@ thread_local! {
 pub fn focus(selector: &'static str) {
     let _timer = Timeout::new(0, || attempt(RETRIES));
     let origin = active_element();
-    let is_from_dialog = origin.as_ref().is_some_and(|it| it.matches("dialog *").unwrap_or(false));
+    let is_from_dialog = origin.as_ref().is_some_and(|origin| matches_selector(origin, "dialog *"));
     PENDING.set(Some(FocusRequest { selector, origin, is_from_dialog, _timer }));
 }
 
@@ -82,9 +91,10 @@ fn active_element() -> Option<Element> {
 pub fn focus_now(selector: &str) -> bool {
     let Some(element) = found(selector) else { return false };
     // The editor passes its focus on to CodeMirror. Taking it back would lose the next keys.
-    if element.matches(".rich:focus-within").unwrap_or(false) {
+    if matches_selector(&element, ".rich:focus-within") {
         return true;
     }
+
     // Success is checked below.
     let _ = element.focus();
     active_element().as_ref() == Some(element.as_ref())

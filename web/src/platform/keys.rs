@@ -5,7 +5,12 @@ use protocol::{Clock, Command, TimeCommand};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 
+use crate::platform::dom::matches_selector;
 use crate::platform::storage;
+
+const SINGLE_KEYS_SETTING: &str = "single-keys";
+/// Selects the elements in which keys are text, and not shortcuts.
+const TEXT_TARGETS: &str = "input, textarea, select, dialog, [contenteditable], .editor .rich";
 
 /// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,12 +39,12 @@ pub enum Playback {
 impl Playback {
     /// Returns the worker command for this shortcut.
     pub fn command(self, playing: bool) -> Command {
-        Command::Clock(match self {
-            Playback::Toggle if playing => Clock::Pause,
-            Playback::Toggle => Clock::Play,
-            Playback::Step => Clock::Step,
-            Playback::Back => return Command::Time(TimeCommand::Event { back: true, about: None }),
-        })
+        match self {
+            Playback::Toggle if playing => Command::Clock(Clock::Pause),
+            Playback::Toggle => Command::Clock(Clock::Play),
+            Playback::Step => Command::Clock(Clock::Step),
+            Playback::Back => Command::Time(TimeCommand::Event { back: true, about: None }),
+        }
     }
 }
 
@@ -49,7 +54,7 @@ pub enum Shortcut {
     /// Selects the neighboring item.
     Go(Direction),
     /// Selects the parent item.
-    Owner,
+    Parent,
     /// Selects the first child item.
     Child,
     /// Focuses Details.
@@ -57,15 +62,15 @@ pub enum Shortcut {
     /// Clears the selection.
     Close,
     /// Focuses the fault menu.
-    Break,
+    FaultMenu,
     /// Follows the last change, or advances to its next hop.
     Follow,
     /// Enters Present mode.
     Present,
     /// Bookmarks the current time.
-    Name,
+    Bookmark,
     /// Focuses the Browser tab's address field.
-    Trace,
+    AddressBar,
     /// Focuses the object tree.
     ObjectTree,
     /// Opens the selected object's diagram.
@@ -91,26 +96,26 @@ pub fn shortcut_for(event: &KeyboardEvent) -> Option<Shortcut> {
 /// shortcut.
 pub fn plain_key(event: &KeyboardEvent) -> Option<String> {
     let key = event.key();
-    let single = key.chars().count() == 1 && key != " ";
-    let ignored = event.ctrl_key() || event.meta_key() || event.alt_key() || (single && !enabled());
-    (!ignored).then_some(key)
+    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+    let is_character = key.chars().count() == 1 && key != " ";
+    if has_modifier || (is_character && !enabled()) { None } else { Some(key) }
 }
 
 /// Returns the undo or redo command for Ctrl-Z or Ctrl-Shift-Z outside a text field.
 pub fn undoes(event: &KeyboardEvent) -> Option<TimeCommand> {
-    let pressed = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("z");
-    let undo = if event.shift_key() { TimeCommand::Redo } else { TimeCommand::Undo };
-    (pressed && !is_typing(event)).then_some(undo)
+    let is_ctrl_z = (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("z");
+    if !is_ctrl_z || is_typing(event) {
+        return None;
+    }
+    Some(if event.shift_key() { TimeCommand::Redo } else { TimeCommand::Undo })
 }
 
 /// Returns whether an event comes from a form field, the editor or a dialog.
 pub fn is_typing(event: &Event) -> bool {
     // The editor is in a shadow DOM, so `event.target` would show only its host element.
-    event.composed_path().iter().filter_map(|step| step.dyn_into::<Element>().ok()).any(|element| {
-        element
-            .matches("input, textarea, select, dialog, [contenteditable], .editor .rich")
-            .unwrap_or(false)
-    })
+    let path = event.composed_path();
+    let mut elements = path.iter().filter_map(|target| target.dyn_into::<Element>().ok());
+    elements.any(|element| matches_selector(&element, TEXT_TARGETS))
 }
 
 /// Returns whether a key press is the terminal shortcut: `/` outside a text field.
@@ -123,16 +128,14 @@ pub fn wants_to_find(event: &KeyboardEvent) -> bool {
     (event.ctrl_key() || event.meta_key()) && event.key() == "k" && !event.default_prevented()
 }
 
-const SETTING: &str = "single-keys";
-
 /// Returns whether single-key shortcuts are enabled. They can interfere with speech input.
 pub fn enabled() -> bool {
-    storage::get(SETTING).as_deref() != Some("off")
+    storage::get(SINGLE_KEYS_SETTING).as_deref() != Some("off")
 }
 
 /// Enables or disables single-key shortcuts, and saves the choice.
 pub fn set_enabled(on: bool) {
-    storage::set(SETTING, if on { "on" } else { "off" });
+    storage::set(SINGLE_KEYS_SETTING, if on { "on" } else { "off" });
 }
 
 fn parse_key(key: &str) -> Option<Shortcut> {
@@ -141,15 +144,15 @@ fn parse_key(key: &str) -> Option<Shortcut> {
         "ArrowRight" => Shortcut::Go(Direction::Right),
         "ArrowUp" => Shortcut::Go(Direction::Up),
         "ArrowDown" => Shortcut::Go(Direction::Down),
-        "o" => Shortcut::Owner,
+        "o" => Shortcut::Parent,
         "i" => Shortcut::Child,
         "Enter" => Shortcut::Inspect,
         "Escape" => Shortcut::Close,
-        "b" => Shortcut::Break,
-        "t" => Shortcut::Trace,
+        "b" => Shortcut::FaultMenu,
+        "t" => Shortcut::AddressBar,
         "n" => Shortcut::Follow,
         "p" => Shortcut::Present,
-        "m" => Shortcut::Name,
+        "m" => Shortcut::Bookmark,
         "f" => Shortcut::ObjectTree,
         "d" => Shortcut::OpenDiagram,
         "+" | "=" => Shortcut::Zoom(1),

@@ -3,12 +3,13 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use js_sys::{Function, Reflect};
+use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::platform::{dom, storage};
+use crate::platform::dom::root_element;
+use crate::platform::js::{global_function, method};
+use crate::platform::storage;
 
 /// Each language's code and its name in that language. English, which is compiled in, has no code.
 pub const LANGUAGES: [(&str, &str); 2] = [("", "English"), ("de", "Deutsch")];
@@ -38,6 +39,7 @@ pub fn catalogs() -> Rc<str> {
 pub fn switch(code: AttrValue, done: Callback<Option<AttrValue>>) {
     let request = REQUEST.get() + 1;
     REQUEST.set(request);
+
     let requested = code.clone();
     let finish = Callback::from(move |catalogs: Option<String>| {
         if REQUEST.get() != request {
@@ -52,30 +54,30 @@ pub fn switch(code: AttrValue, done: Callback<Option<AttrValue>>) {
         }
         done.emit(catalogs.map(|_| code.clone()));
     });
+
     if requested.is_empty() {
         finish.emit(Some(String::new()));
-    } else if download(&requested, finish.clone()).is_err() {
+    } else if download(&requested, finish.clone()).is_none() {
         finish.emit(None);
     }
 }
 
-/// Calls `orreryLoadLanguage`, which `web/loader/start.js` defines.
-fn download(code: &str, finish: Callback<Option<String>>) -> Result<JsValue, JsValue> {
-    let method =
-        |object: &JsValue, name: &str| Reflect::get(object, &name.into())?.dyn_into::<Function>();
-    let promise =
-        method(&js_sys::global(), "orreryLoadLanguage")?.call1(&JsValue::NULL, &code.into())?;
+/// Calls `orreryLoadLanguage`, which `web/loader/start.js` defines. Returns `None` if that call fails.
+fn download(code: &str, finish: Callback<Option<String>>) -> Option<JsValue> {
+    let load = global_function("orreryLoadLanguage")?;
+    let promise = load.call1(&JsValue::NULL, &code.into()).ok()?;
+
     let failed = finish.clone();
     let on_loaded = Closure::once_into_js(move |text: JsValue| finish.emit(text.as_string()));
     let on_failed = Closure::once_into_js(move |_: JsValue| failed.emit(None));
-    method(&promise, "then")?.call2(&promise, &on_loaded, &on_failed)
+    method(&promise, "then")?.call2(&promise, &on_loaded, &on_failed).ok()
 }
 
 fn activate(code: &str, catalogs: &str) {
     if *CATALOGS.replace(catalogs.into()) != *catalogs {
         i18n::set_translation(catalogs);
     }
-    if let Some(root) = dom::document().and_then(|document| document.document_element()) {
+    if let Some(root) = root_element() {
         // Fails only for an invalid attribute name.
         let _ = root.set_attribute("lang", tag(code));
     }

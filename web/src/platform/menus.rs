@@ -1,10 +1,18 @@
-//! Closes the menus, which are `details` elements.
+//! Tracks and closes the menus, which are `details` elements.
 
-use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::prelude::*;
 
-use crate::platform::dom;
+use crate::platform::dom::find_all;
 use crate::platform::focus::focus_now;
+
+/// Returns the `ontoggle` handler that records whether a `details` element is open.
+pub fn track_open(is_open: &UseStateHandle<bool>) -> Callback<Event> {
+    let is_open = is_open.setter();
+    Callback::from(move |event: Event| {
+        is_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
+    })
+}
 
 /// Closes every menu.
 pub fn close_menus() {
@@ -13,22 +21,19 @@ pub fn close_menus() {
 
 /// Closes every menu except the one that was clicked.
 pub fn close_other_menus(event: MouseEvent) {
-    close_all_menus(event.target().and_then(|target| target.dyn_into().ok()).as_ref());
+    close_all_menus(event.target_dyn_into::<Element>().as_ref());
 }
 
 /// Closes every menu except those that contain `except`. Returns whether any menu was open.
-pub fn close_all_menus(except: Option<&web_sys::Element>) -> bool {
-    let open =
-        dom::document().and_then(|document| document.query_selector_all("details.menu[open]").ok());
-    let Some(open) = open else { return false };
-    for i in 0..open.length() {
-        let menu = open.get(i).and_then(|node| node.dyn_into::<web_sys::Element>().ok());
-        if let Some(menu) = menu.filter(|menu| !menu.contains(except.map(|element| &**element))) {
+pub fn close_all_menus(except: Option<&Element>) -> bool {
+    let menus = find_all("details.menu[open]");
+    for menu in &menus {
+        if !except.is_some_and(|element| menu.contains(Some(element))) {
             // Fails only for an invalid attribute name.
             let _ = menu.remove_attribute("open");
         }
     }
-    open.length() > 0
+    !menus.is_empty()
 }
 
 /// Closes a menu. Its focused item disappears, so the focus goes to `summary`, where a dialog returns it.

@@ -9,32 +9,37 @@ use crate::platform::query;
 
 /// Returns the value stored under `name`, or `None` if there is none or storage is unavailable.
 pub fn get(name: &str) -> Option<String> {
-    let read = |is_tab, name: &str| storage(is_tab)?.get_item(name).ok().flatten();
-    let prefixed = prefixed(name);
-    read(true, &prefixed).or_else(|| read(false, &prefixed)).or_else(|| read(false, name))
+    let key = prefixed(name);
+    read(session_storage(), &key)
+        .or_else(|| read(local_storage(), &key))
+        .or_else(|| read(local_storage(), name))
 }
 
 /// Stores a value. Does nothing if storage is full or unavailable.
 pub fn set(name: &str, value: &str) {
-    write(false, name, value);
+    write(local_storage(), name, value);
 }
 
 /// Stores a value that belongs to this tab's run. Other open tabs keep their own value, and a new
 /// tab starts with this one.
 pub fn set_for_tab(name: &str, value: &str) {
-    write(true, name, value);
+    write(session_storage(), name, value);
     set(name, value);
 }
 
 /// Removes a value that [`set`] has stored.
 pub fn remove(name: &str) {
-    if let Some(storage) = storage(false) {
+    if let Some(storage) = local_storage() {
         let _ = storage.remove_item(&prefixed(name));
     }
 }
 
-fn write(is_tab: bool, name: &str, value: &str) {
-    if let Some(storage) = storage(is_tab) {
+fn read(storage: Option<Storage>, key: &str) -> Option<String> {
+    storage?.get_item(key).ok()?
+}
+
+fn write(storage: Option<Storage>, name: &str, value: &str) {
+    if let Some(storage) = storage {
         let _ = storage.set_item(&prefixed(name), value);
     }
 }
@@ -43,19 +48,31 @@ fn prefixed(name: &str) -> String {
     format!("orrery:{name}")
 }
 
+/// Returns the storage that all tabs share.
+pub fn local_storage() -> Option<Storage> {
+    storage(false)
+}
+
+/// Returns the storage of this tab, which outlasts a reload.
+pub fn session_storage() -> Option<Storage> {
+    storage(true)
+}
+
 /// Returns `None` in an embedded figure, which must not share state with the full application.
 pub fn storage(is_tab: bool) -> Option<Storage> {
     if query::is_figure() {
         return None;
     }
+
     let window = web_sys::window()?;
-    if is_tab { window.session_storage() } else { window.local_storage() }.ok().flatten()
+    let storage = if is_tab { window.session_storage() } else { window.local_storage() };
+    storage.ok()?
 }
 
-/// Returns the value of a stored `key\nvalue` entry if its key is `hash` and the value isn't empty.
-pub fn value_for(hash: &str, kept: &str) -> Option<String> {
-    let (of, fragment) = kept.split_once('\n')?;
-    (of == hash && !fragment.is_empty()).then(|| fragment.to_owned())
+/// Returns the value of a stored `key\nvalue` entry, if it has this key and the value isn't empty.
+pub fn value_for(key: &str, entry: &str) -> Option<String> {
+    let (stored_key, value) = entry.split_once('\n')?;
+    (stored_key == key && !value.is_empty()).then(|| value.to_owned())
 }
 
 #[cfg(test)]

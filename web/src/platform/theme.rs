@@ -3,7 +3,10 @@
 
 use i18n::{Message, msg};
 
-use crate::platform::{dom, query, storage};
+use crate::platform::dom::root_element;
+use crate::platform::{query, storage};
+
+const STORAGE_KEY: &str = "theme";
 
 /// A theme defined in `tokens.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,8 +34,8 @@ impl Theme {
 
 /// Returns the saved theme, or the browser's preferred one.
 pub fn current() -> Theme {
-    let kept = storage::get("theme");
-    let chosen = Theme::ALL.iter().find(|(_, name, _)| Some(*name) == kept.as_deref());
+    let saved = storage::get(STORAGE_KEY);
+    let chosen = Theme::ALL.iter().find(|(_, name, _)| Some(*name) == saved.as_deref());
     if let Some((theme, ..)) = chosen {
         return *theme;
     }
@@ -50,7 +53,7 @@ pub fn show(theme: Theme) {
         return;
     }
 
-    if let Some(root) = dom::document().and_then(|document| document.document_element()) {
+    if let Some(root) = root_element() {
         // Fails only for an invalid attribute name.
         let _ = root.set_attribute("data-theme", theme.name());
     }
@@ -59,5 +62,5 @@ pub fn show(theme: Theme) {
 /// Applies a theme and saves it.
 pub fn set(theme: Theme) {
     show(theme);
-    storage::set("theme", theme.name());
+    storage::set(STORAGE_KEY, theme.name());
 }

@@ -6,24 +6,28 @@ use yew::prelude::*;
 
 /// Listens for a window event while the component is mounted.
 #[hook]
-pub fn use_window_event(name: &'static str, hear: impl Fn(Event) + 'static) {
-    use_window_event_while(true, name, hear);
+pub fn use_window_event(name: &'static str, handler: impl Fn(Event) + 'static) {
+    use_window_event_while(true, name, handler);
 }
 
-/// Listens for a window event while `on` is true.
+/// Listens for a window event while `is_active` is true.
 #[hook]
-pub fn use_window_event_while(on: bool, name: &'static str, hear: impl Fn(Event) + 'static) {
-    use_effect_with(on, move |on| {
-        let listener = on.then(|| WindowListener::new(name, EventPhase::Bubble, hear));
+pub fn use_window_event_while(
+    is_active: bool,
+    name: &'static str,
+    handler: impl Fn(Event) + 'static,
+) {
+    use_effect_with(is_active, move |is_active| {
+        let listener = is_active.then(|| WindowListener::new(name, EventPhase::Bubble, handler));
         move || drop(listener)
     });
 }
 
 /// Listens for an event before it reaches its target, while the component is mounted.
 #[hook]
-pub fn use_window_capture(name: &'static str, hear: impl Fn(Event) + 'static) {
+pub fn use_window_capture(name: &'static str, handler: impl Fn(Event) + 'static) {
     use_effect_with((), move |()| {
-        let listener = WindowListener::new(name, EventPhase::Capture, hear);
+        let listener = WindowListener::new(name, EventPhase::Capture, handler);
         move || drop(listener)
     });
 }
@@ -42,8 +46,8 @@ struct WindowListener {
 }
 
 impl WindowListener {
-    fn new(name: &'static str, phase: EventPhase, hear: impl Fn(Event) + 'static) -> Self {
-        let closure = Closure::<dyn Fn(Event)>::new(hear);
+    fn new(name: &'static str, phase: EventPhase, handler: impl Fn(Event) + 'static) -> Self {
+        let closure = Closure::<dyn Fn(Event)>::new(handler);
         let is_capturing = phase == EventPhase::Capture;
         if let Some(window) = web_sys::window() {
             // Adding or removing a window listener can't fail.

@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use protocol::{
-    Address, AuthorCommand, Command, FROM, LessonCommand, Micros, SCENE, SceneAddress, Start,
-    TimeCommand,
+    Address, AuthorCommand, BrowserCommand, ClassCommand, Command, FROM, FileCommand,
+    LessonCommand, Micros, SCENE, SceneAddress, Start, TimeCommand,
 };
 use yew::Callback;
 
@@ -109,6 +109,7 @@ impl Autosave {
         if self.is_suspended() {
             return;
         }
+
         let new_run = |is_other| Some(NextRun { key: key(), is_other, ..NextRun::default() });
         let expected = match command {
             Command::Boot { start } => {
@@ -116,9 +117,7 @@ impl Autosave {
                 None
             }
             Command::Import { .. }
-            | Command::Files(
-                protocol::FileCommand::Upload { .. } | protocol::FileCommand::UploadAll(_),
-            )
+            | Command::Files(FileCommand::Upload { .. } | FileCommand::UploadAll(_))
             | Command::Lesson(LessonCommand::Start(_)) => new_run(true),
             // Only the worker knows whether it is a scenario file, but each one names this group.
             Command::Apply { yaml } if yaml.contains("orrery.dev") => new_run(true),
@@ -128,7 +127,7 @@ impl Autosave {
             Command::Author(AuthorCommand::Open(_)) => {
                 Some(NextRun { key: new_draft_key(), is_edited: true, ..NextRun::default() })
             }
-            Command::Files(protocol::FileCommand::OpenFolder(_)) => return self.save_now(),
+            Command::Files(FileCommand::OpenFolder(_)) => return self.save_now(),
             // These may replace the run too, but are too frequent to save it each time.
             Command::Scene(_) | Command::Tutorial(_) if self.state.borrow().has_later_change => {
                 return self.save_now();
@@ -150,7 +149,7 @@ impl Autosave {
             | Command::Author(AuthorCommand::Revise(_)) => self.progressed(),
             Command::Author(AuthorCommand::Open(_)) => {}
             // Save immediately, because the user could reload right after answering.
-            Command::Lesson(_) | Command::Class(protocol::ClassCommand::SolutionShown) => {
+            Command::Lesson(_) | Command::Class(ClassCommand::SolutionShown) => {
                 self.changed();
                 self.save_now();
             }
@@ -160,7 +159,7 @@ impl Autosave {
             | Command::Terminal(_)
             | Command::Fault(_)
             | Command::Request { .. }
-            | Command::Browser(protocol::BrowserCommand::Open(_))
+            | Command::Browser(BrowserCommand::Open(_))
             | Command::Time(
                 TimeCommand::Futures(_) | TimeCommand::Annotate { is_edit: true, .. },
             )
@@ -178,10 +177,15 @@ impl Autosave {
         if state.visit.is_some() {
             return;
         }
+
         match state.booting.back_mut() {
             Some(next) => next.is_edited = true,
-            None => (state.is_edited, state.is_lms_due) = (true, true),
+            None => {
+                state.is_edited = true;
+                state.is_lms_due = true;
+            }
         }
+
         if !std::mem::replace(&mut state.is_scheduled, true) {
             let autosave = self.clone();
             let save = move || {
@@ -232,7 +236,9 @@ impl Autosave {
     /// Handles the passing of virtual time. See [`protocol::TimeMessage::Elapsed`].
     pub fn elapsed(&self, unsaved_until: Option<Micros>) {
         match unsaved_until {
-            Some(at) if self.is_saving() => drop(call("markUnsaved", &[(at as f64).into()])),
+            Some(at) if self.is_saving() => {
+                call("markUnsaved", &[(at as f64).into()]);
+            }
             _ => self.save_now(),
         }
     }
@@ -309,6 +315,7 @@ impl Autosave {
             return None;
         }
         let had_run = std::mem::replace(&mut state.has_run, true);
+
         // Moving to another step sends no `Boot` command, so its `Ready` must not consume a queued one.
         if state.scene.is_some()
             && state.booting.front().is_none_or(|next| !next.key.starts_with(SCENE))
@@ -317,7 +324,8 @@ impl Autosave {
         }
 
         let mut next = state.booting.pop_front().or_else(|| state.expected.take())?;
-        (state.is_edited, state.has_later_change) = (false, false);
+        state.is_edited = false;
+        state.has_later_change = false;
         let is_latest = state.booting.is_empty();
         drop(state);
 
@@ -325,6 +333,8 @@ impl Autosave {
         let previous = call("activate", &[next.key.as_str().into(), next.is_resumed.into()]);
         let previous = if had_run { previous } else { None };
         let previous_key = previous.as_ref().map(|run| run.text("key"));
+
+        // A class run that starts afresh must not come back from the LMS.
         if previous_key.as_ref() == Some(&next.key)
             && !next.is_resumed
             && location::class_link().is_some()
@@ -335,6 +345,7 @@ impl Autosave {
             self.changed();
             self.save_now();
         }
+
         // Never offer to restore a different student's run.
         let is_other_student = previous_key
             .is_some_and(|key| key != next.key && fragment_of(&key) == fragment_of(&next.key));
@@ -436,8 +447,11 @@ impl Autosave {
 
         // A save that was already under way at the last action has cleared the flag, but lacked that action.
         let is_due = std::mem::take(&mut state.is_lms_due) || has_progressed;
-        !(is_due && location::class_link().is_some() && is_open(&key()))
-            || lms::save_run(actions.unwrap_or(text))
-            || std::mem::replace(&mut state.has_warned_of_lms, true)
+        if !is_due || location::class_link().is_none() || !is_open(&key()) {
+            return true;
+        }
+
+        let fits = lms::save_run(actions.unwrap_or(text));
+        fits || std::mem::replace(&mut state.has_warned_of_lms, true)
     }
 }

@@ -4,10 +4,11 @@
 //! The scripts in `crates/orrery/src/lesson/` talk to the LMS and define the globals used here.
 //! Outside a package they don't exist, and these functions do nothing.
 
-use js_sys::{Function, Reflect};
+use js_sys::Function;
 use protocol::{ClassCommand, Command};
 use wasm_bindgen::{JsCast, JsValue};
 
+use crate::platform::js::{global, global_function, property};
 use crate::runs::location;
 
 /// The window event that follows each change of [`is_failing`].
@@ -38,7 +39,7 @@ pub fn is_package() -> bool {
 
 /// Returns whether this is a package that found no LMS, or whose LMS refused to start a session.
 pub fn is_missing() -> bool {
-    Reflect::get(&js_sys::global(), &"orreryLmsMissing".into()).is_ok_and(|flag| flag.is_truthy())
+    global("orreryLmsMissing").is_truthy()
 }
 
 /// Returns whether the LMS has failed to store the score or the run. The adapter keeps retrying.
@@ -54,8 +55,11 @@ pub fn package_command() -> Option<Command> {
 
 /// Returns the signed-in student.
 pub fn student() -> Option<Student> {
-    let (id, name) = (field("id")?.as_string()?, field("name")?.as_string()?);
-    Some(Student { id, name, attempt: field("attempt")?.as_string()? })
+    Some(Student {
+        id: field("id")?.as_string()?,
+        name: field("name")?.as_string()?,
+        attempt: field("attempt")?.as_string()?,
+    })
 }
 
 /// Returns the student's saved run, if the LMS has one.
@@ -76,8 +80,7 @@ pub fn save_run(text: &str) -> bool {
 
 /// Reports that `done` of the lesson's `count` steps are complete.
 pub fn report_progress(done: u32, count: u32) {
-    let report = Reflect::get(&js_sys::global(), &"orreryLesson".into());
-    if let Ok(report) = report.and_then(|report| report.dyn_into::<Function>()) {
+    if let Some(report) = global_function("orreryLesson") {
         // An error in the LMS must not interrupt the lesson.
         let _ = report.call2(&JsValue::NULL, &done.into(), &count.into());
     }
@@ -87,7 +90,8 @@ fn flag(name: &str) -> bool {
     field(name).is_some_and(|value| value.is_truthy())
 }
 
+/// Reads a field of the student. Returns `None` without an LMS.
 fn field(name: &str) -> Option<JsValue> {
-    let student = Reflect::get(&js_sys::global(), &"orreryStudent".into()).ok();
-    Reflect::get(&student.filter(JsValue::is_object)?, &name.into()).ok()
+    let student = global("orreryStudent");
+    student.is_object().then(|| property(&student, name))
 }

@@ -49,26 +49,36 @@ pub fn address() -> Address {
 /// Navigates to a URL fragment, which restores the run saved there.
 pub fn go(fragment: &str) {
     // The `hashchange` handler opens the run. Setting the fragment can't fail.
-    let _ = web_sys::window().map(|window| window.location().set_hash(fragment));
+    if let Some(window) = web_sys::window() {
+        let _ = window.location().set_hash(fragment);
+    }
 }
 
 /// Adds a history entry, without opening its run.
 pub fn push(address: &Address) {
-    write(address, true, &JsValue::NULL);
+    write(address, HistoryEntry::New, &JsValue::NULL);
 }
 
 /// Like [`push`], and stores a text with the entry, which [`entry_state`] returns.
 pub fn push_with_state(address: &Address, state: &str) {
-    write(address, true, &state.into());
+    write(address, HistoryEntry::New, &state.into());
 }
 
 /// Changes the current history entry, without opening its run.
 pub fn replace(address: &Address) {
-    write(address, false, &JsValue::NULL);
+    write(address, HistoryEntry::Current, &JsValue::NULL);
 }
 
-fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> {
-    let (window, current) = (web_sys::window()?, address());
+/// The history entry that gets an address.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum HistoryEntry {
+    New,
+    Current,
+}
+
+fn write(next: &Address, entry: HistoryEntry, state: &JsValue) -> Option<()> {
+    let window = web_sys::window()?;
+    let current = address();
     // The user's own navigation wins, even before its event has arrived.
     if HANDLED.with_borrow(|handled| *handled != current) {
         return None;
@@ -77,8 +87,9 @@ fn write(next: &Address, is_new_entry: bool, state: &JsValue) -> Option<()> {
     let fragment = next.to_string();
     let url = Some(if fragment.is_empty() { "#" } else { &fragment });
     let history = window.history().ok()?;
+
     // An iframe shares its parent's history, so an embedded figure adds no entries.
-    if *next != current && is_new_entry && !is_figure() {
+    if *next != current && entry == HistoryEntry::New && !is_figure() {
         history.push_state_with_url(state, "", url).ok()?;
     } else if *next != current || !state.is_null() {
         history.replace_state_with_url(state, "", url).ok()?;

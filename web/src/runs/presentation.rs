@@ -13,8 +13,10 @@ const BOOKMARKS_MAX: usize = 60;
 const NAME_MAX: usize = 80;
 /// Where earlier releases stored the bookmarks, with the URL fragment that they belong to.
 const STORAGE_KEY: &str = "tour";
+/// JavaScript's numbers, in which a time reaches the worker, are exact below this.
+const TIME_LIMIT: Micros = 1 << 53;
 /// The URL fragment prefix of a presentation link.
-const MARK: &str = "#tour/";
+const LINK_PREFIX: &str = "#tour/";
 
 /// The bookmarks of a presentation and the current position in them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,11 +34,11 @@ impl Presentation {
     }
 
     /// Adds a bookmark, replacing any at the same branch and time.
-    pub fn add(&mut self, named: Bookmark) {
-        self.bookmarks.retain(|other| (other.branch, other.at) != (named.branch, named.at));
+    pub fn add(&mut self, bookmark: Bookmark) {
+        self.bookmarks.retain(|other| (other.branch, other.at) != (bookmark.branch, bookmark.at));
         if self.bookmarks.len() < BOOKMARKS_MAX {
-            let place = self.bookmarks.partition_point(|other| other.at <= named.at);
-            self.bookmarks.insert(place, named);
+            let place = self.bookmarks.partition_point(|other| other.at <= bookmark.at);
+            self.bookmarks.insert(place, bookmark);
         }
         self.at = None;
     }
@@ -53,43 +55,28 @@ impl Presentation {
     /// Returns the index of the next bookmark, or the previous one if `back`. `None` means the
     /// present.
     pub fn next(&self, back: bool) -> Option<usize> {
-        let next = match (self.at, back) {
-            (None, true) => self.bookmarks.len().checked_sub(1),
-            (None, false) => Some(0),
-            (Some(at), true) => at.checked_sub(1),
-            (Some(at), false) => Some(at + 1),
+        let next = match self.at {
+            None if back => self.bookmarks.len().checked_sub(1),
+            None => Some(0),
+            Some(at) if back => at.checked_sub(1),
+            Some(at) => Some(at + 1),
         };
         next.filter(|at| *at < self.bookmarks.len())
     }
 
-    /// Encodes the bookmarks for a URL, including only those for which `is_there` returns true (the
+    /// Encodes the bookmarks for a URL, including only those for which `is_included` returns true (the
     /// ones on the shared branch).
-    pub fn write(&self, is_there: impl Fn(&Bookmark) -> bool) -> String {
-        let moment = |named: &Bookmark| {
-            let focus = escape(named.focus.as_deref().unwrap_or_default());
-            format!("{}.{}.{focus}.{}", named.at, named.view.row().name, escape(&named.name))
-        };
-        let bookmarks = self.bookmarks.iter().filter(|named| is_there(named));
-        bookmarks.map(moment).collect::<Vec<_>>().join(",")
+    pub fn write(&self, is_included: impl Fn(&Bookmark) -> bool) -> String {
+        let bookmarks = self.bookmarks.iter().filter(|bookmark| is_included(bookmark));
+        bookmarks.map(encode).collect::<Vec<_>>().join(",")
     }
 
     /// Parses the output of [`Presentation::write`], skipping invalid bookmarks.
     pub fn read(text: &str) -> Presentation {
         let mut presentation = Presentation::default();
-        let moment = |text: &str| {
-            let mut parts = text.split('.');
-            Some(Bookmark {
-                branch: 0,
-                at: parts.next()?.parse().ok().filter(|at| *at < 1 << 53)?,
-                view: View::named(parts.next()?)?,
-                focus: Some(unescape(parts.next()?)?).filter(|focus| !focus.is_empty()),
-                name: unescape(parts.next()?)?.chars().take(NAME_MAX).collect(),
-            })
-        };
-        text.split(',')
-            .take(BOOKMARKS_MAX)
-            .filter_map(moment)
-            .for_each(|named| presentation.add(named));
+        for bookmark in text.split(',').take(BOOKMARKS_MAX).filter_map(decode) {
+            presentation.add(bookmark);
+        }
         presentation
     }
 
@@ -113,8 +100,8 @@ impl Presentation {
     /// Loads the bookmarks that an earlier release saved for the URL, or else those encoded in it.
     pub fn load() -> Presentation {
         let hash = location::hash();
-        let left = storage::get(STORAGE_KEY).and_then(|kept| storage::value_for(&hash, &kept));
-        left.map_or_else(|| Presentation::of_link(&hash), |text| Presentation::read(&text))
+        let saved = storage::get(STORAGE_KEY).and_then(|entry| storage::value_for(&hash, &entry));
+        saved.map_or_else(|| Presentation::of_link(&hash), |text| Presentation::read(&text))
     }
 
     /// Returns the bookmarks in a URL fragment. Only a presentation link has any.
@@ -125,12 +112,29 @@ impl Presentation {
 
 /// Splits a presentation link's fragment into the encoded bookmarks and the run's share link.
 pub fn split(hash: &str) -> Option<(&str, &str)> {
-    hash.strip_prefix(MARK)?.split_once('/')
+    hash.strip_prefix(LINK_PREFIX)?.split_once('/')
 }
 
 /// Builds a presentation link's fragment from encoded bookmarks and a share link.
 pub fn join(presentation: &str, fragment: &str) -> String {
-    format!("{MARK}{presentation}/{}", fragment.trim_start_matches('#'))
+    format!("{LINK_PREFIX}{presentation}/{}", fragment.trim_start_matches('#'))
+}
+
+/// Writes a bookmark as `time.diagram.focus.name`.
+fn encode(bookmark: &Bookmark) -> String {
+    let focus = escape(bookmark.focus.as_deref().unwrap_or_default());
+    format!("{}.{}.{focus}.{}", bookmark.at, bookmark.view.row().name, escape(&bookmark.name))
+}
+
+fn decode(text: &str) -> Option<Bookmark> {
+    let mut parts = text.split('.');
+    Some(Bookmark {
+        branch: 0,
+        at: parts.next()?.parse().ok().filter(|at| *at < TIME_LIMIT)?,
+        view: View::named(parts.next()?)?,
+        focus: Some(unescape(parts.next()?)?).filter(|focus| !focus.is_empty()),
+        name: unescape(parts.next()?)?.chars().take(NAME_MAX).collect(),
+    })
 }
 
 /// Encodes text for a URL: spaces become `_`, and anything but letters, digits and `-` is
@@ -167,7 +171,7 @@ fn unescape(text: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn named(at: Micros, name: &str) -> Bookmark {
+    fn bookmark(at: Micros, name: &str) -> Bookmark {
         Bookmark {
             branch: 0,
             at,
@@ -179,7 +183,7 @@ mod tests {
 
     fn presentation(names: &[&str]) -> Presentation {
         let mut presentation = Presentation::default();
-        (1..).zip(names).for_each(|(at, name)| presentation.add(named(at * 10, name)));
+        (1..).zip(names).for_each(|(at, name)| presentation.add(bookmark(at * 10, name)));
         presentation
     }
 
@@ -211,7 +215,7 @@ mod tests {
         let mut way = Vec::new();
         for back in [false, false, false, true, true, true] {
             presentation.at = presentation.next(back);
-            way.push(presentation.now().map_or("now", |named| &named.name).to_owned());
+            way.push(presentation.now().map_or("now", |bookmark| &bookmark.name).to_owned());
         }
         assert_eq!(way, ["a", "b", "now", "b", "a", "now"]);
         assert_eq!(Presentation::default().next(false), None);
@@ -220,9 +224,10 @@ mod tests {
     #[test]
     fn bookmarks_are_sorted_and_unique_by_time() {
         let mut presentation = presentation(&["a", "b"]);
-        presentation.add(named(15, "between"));
-        presentation.add(named(20, "instead"));
-        let names: Vec<&str> = presentation.bookmarks.iter().map(|named| &*named.name).collect();
+        presentation.add(bookmark(15, "between"));
+        presentation.add(bookmark(20, "instead"));
+        let names: Vec<&str> =
+            presentation.bookmarks.iter().map(|bookmark| &*bookmark.name).collect();
         assert_eq!(names, ["a", "between", "instead"]);
     }
 }

@@ -2,10 +2,10 @@
 //!
 //! An embedded figure doesn't load that module, so it finds and saves nothing.
 
-use js_sys::{Array, Function};
+use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::platform::js::property;
+use crate::platform::js::{global, method, property};
 use crate::runs::saving_state::{SavingState, UnsavedRun, WriteStatus};
 
 /// An object from `web/storage/`, such as a saved run. The JSDoc types there document its fields.
@@ -30,8 +30,7 @@ impl JsRecord {
 
 /// Calls a function of `runs.js`, and returns its result unless that is falsy.
 pub fn call(name: &str, args: &[JsValue]) -> Option<JsRecord> {
-    let function: Function =
-        property(&property(&js_sys::global(), "orreryRuns"), name).dyn_into().ok()?;
+    let function = method(&global("orreryRuns"), name)?;
     let result = function.apply(&JsValue::NULL, &args.iter().collect()).ok()?;
     result.is_truthy().then_some(JsRecord(result))
 }

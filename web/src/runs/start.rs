@@ -23,9 +23,12 @@ fn start_of(search: &str, hash: &str) -> Start {
     {
         return Start::Bench { nodes, pods };
     }
+
+    // Such an address only names a saved run. Without that, it's a new cluster.
     if hash.starts_with(location::OWN) {
         return Start::Default;
     }
+
     let hash = presentation::split(hash).map_or(hash, |(_, link)| link);
     // Email and chat apps add spaces around links, which browsers encode as %20.
     let hash = hash.trim_start_matches('#').replace("%20", "");

@@ -31,7 +31,9 @@ pub fn known_spelling(name: &str) -> String {
 pub fn sign_out() {
     set_name("");
     // Reloading a page of the same origin can't fail.
-    let _ = web_sys::window().map(|window| window.location().reload());
+    if let Some(window) = web_sys::window() {
+        let _ = window.location().reload();
+    }
 }
 
 /// Returns the URL fragment that the name is stored with, which all lessons of an assignment share.

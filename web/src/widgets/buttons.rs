@@ -14,8 +14,10 @@ use crate::platform::menus::{close_menu, close_menus};
 /// Renders a toggle button that switches to the language `code`.
 pub fn language_button(code: &str, label: &str, bus: &Bus) -> Html {
     let is_current = bus.language == code;
-    let (lang, code) = (tag(code).to_owned(), AttrValue::from(code.to_owned()));
+    let lang = tag(code).to_owned();
+    let code = AttrValue::from(code.to_owned());
     let onclick = bus.set_language.reform(move |_: MouseEvent| code.clone());
+
     html! {
         <button type="button" class={classes!(is_current.then_some("open"))} aria-pressed={is_current.to_string()}
                 {lang} {onclick}>{ label }</button>
@@ -31,7 +33,8 @@ pub fn action_button(action: &protocol::Action, bus: &Bus) -> Html {
     };
 
     let label = action.label.clone();
-    let (bus, action) = (bus.clone(), action.clone());
+    let bus = bus.clone();
+    let action = action.clone();
     html! { <button type="button" {class} {title} onclick={move |_| bus.act_on(&action)}>{ label }</button> }
 }
 
@@ -46,7 +49,8 @@ pub fn value_button(text: &str, key: &Key, value: Value, is_tab_stop: bool, bus:
         return html! { text };
     }
 
-    let (bus, key) = (bus.clone(), key.clone());
+    let bus = bus.clone();
+    let key = key.clone();
     let onclick = move |_| bus.who(&key, &value);
     html! {
         <button type="button" class="link value" title={t!("web-details-who")} tabindex={if is_tab_stop { "0" } else { "-1" }} {onclick}>
@@ -73,16 +77,18 @@ pub fn CopyButton(props: &CopyButtonProps) -> Html {
     use_language();
     let copied = use_state(|| None::<Cleared>);
     let onclick = {
-        let (copied, text) = (copied.setter(), props.text.clone());
+        let copied = copied.setter();
+        let text = props.text.clone();
         Callback::from(move |_: MouseEvent| {
             copied.set(copy(&text).then(|| text.clone()));
         })
     };
-    let done = copied.as_ref() == Some(&props.text);
+
+    let is_copied = copied.as_ref() == Some(&props.text);
     html! {
         <>
             <button type="button" class={classes!("button", props.primary.then_some("primary"))} {onclick}>{ &props.label }</button>
-            <span role="status">{ if done { t!("web-copied") } else { "" } }</span>
+            <span role="status">{ if is_copied { t!("web-copied") } else { "" } }</span>
         </>
     }
 }
@@ -102,6 +108,7 @@ pub fn futures_button(bus: &Bus) -> Html {
         focus::focus("#end-futures");
         event
     });
+
     html! {
         <button type="button" class="button outlined" title={t!("futures-open-hint")} {onclick}>
             { t!("futures-open") }
@@ -118,7 +125,7 @@ pub fn open_dialog(summary: &'static str, action: DialogAction, bus: &Bus) -> Ca
 }
 
 /// Renders a button that sends a time command and closes any open menu.
-pub fn time_button(bus: &Bus, words: &'static str, command: TimeCommand) -> Html {
+pub fn time_button(bus: &Bus, label: &'static str, command: TimeCommand) -> Html {
     let send = bus.send.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         send.emit(Command::Time(command.clone()));
@@ -128,5 +135,5 @@ pub fn time_button(bus: &Bus, words: &'static str, command: TimeCommand) -> Html
             focus("#end-futures");
         }
     });
-    html! { <button type="button" class="button" {onclick}>{ words }</button> }
+    html! { <button type="button" class="button" {onclick}>{ label }</button> }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use diagram::Board;
 use i18n::t;
-use protocol::{Action, Fault, Inspection, Item, Key, Kind, StatusIcon, UserAction};
+use protocol::{Action, Fault, Inspection, Item, Kind, StatusIcon, UserAction};
 use yew::prelude::*;
 
 use crate::kit::about;
@@ -15,6 +15,19 @@ use crate::platform::{deferred, menus};
 
 /// How many nodes the menu lists when none is selected.
 const NODES_MAX: usize = 3;
+/// How many nodes it offers to repair.
+const BROKEN_NODES_MAX: usize = 6;
+
+/// The key of the API server, from which a partition cuts a node or an etcd member off.
+const API_SERVER: &str = "part/kube-apiserver";
+/// The components of the control plane apart from etcd, which can have several members.
+const CONTROL_PLANE: [Kind; 5] = [
+    Kind::ApiServer,
+    Kind::Scheduler,
+    Kind::ControllerManager,
+    Kind::CloudControllerManager,
+    Kind::Provider,
+];
 
 /// A section of the fault menu.
 #[derive(Clone, Debug, PartialEq)]
@@ -43,21 +56,21 @@ pub struct FaultsProps {
 pub fn Faults(props: &FaultsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let row = |action: &Action| {
-        let (bus, done) = (bus.clone(), action.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            bus.act_on(&done);
+        let chosen = action.clone();
+        let onclick = bus.callback(move |bus, _: MouseEvent| {
+            bus.act_on(&chosen);
             menus::close_menus();
         });
-        let restores = action.expect.is_empty();
         html! {
-            <li><button type="button" class={classes!((!restores).then_some("harm"))} {onclick}>
+            <li><button type="button" class={classes!(is_harmful(action).then_some("harm"))} {onclick}>
                 <span>{ &action.label }</span>
-                if !restores {
+                if is_harmful(action) {
                     <small>{ &action.expect }</small>
                 }
             </button></li>
         }
     };
+
     // In a scene, the selected object's faults are known only once the whole page has loaded.
     let has_selection = props.has_selection;
     let ontoggle = Callback::from(move |_: Event| {
@@ -89,154 +102,174 @@ pub fn groups(
     inspection: Option<&Inspection>,
 ) -> Vec<FaultGroup> {
     let chosen = selected.and_then(|key| board.item(key));
-    let node = chosen.and_then(|item| match item.kind {
-        Kind::Node => Some(item),
-        _ => item
-            .parent
-            .as_deref()
-            .and_then(|parent| board.item(parent))
-            .filter(|item| item.kind == Kind::Node),
-    });
-    let nodes: Vec<&Rc<Item>> = match node {
-        Some(node) => vec![node],
-        None => board.children(None, Kind::Node).map(|seat| &seat.item).take(NODES_MAX).collect(),
-    };
-    let kinds = [
-        Kind::ApiServer,
-        Kind::Scheduler,
-        Kind::ControllerManager,
-        Kind::CloudControllerManager,
-        Kind::Provider,
-    ];
-    let plane = kinds.iter().filter_map(|kind| board.root(*kind));
-    let plane = plane.chain(board.children(None, Kind::Etcd));
-    let plane: Vec<&Item> = plane.map(|seat| &*seat.item).collect();
-    let mut out = Vec::new();
-    let mut broken: Vec<Action> =
-        plane.iter().copied().flat_map(of).filter(|action| action.expect.is_empty()).collect();
-    let all = board.children(None, Kind::Node).map(|seat| &seat.item);
-    for node in all.filter(|node| is_off(node) || is_cut(node)).take(2 * NODES_MAX) {
-        broken.extend(of(node).into_iter().filter(|action| action.expect.is_empty()));
+    let mut groups =
+        vec![FaultGroup { title: t!("web-faults-restore").into(), actions: repairs(board) }];
+
+    if let Some(inspection) = inspection.filter(|inspection| !inspection.gone) {
+        let actions = inspection.actions.iter().filter(|action| is_harmful(action)).cloned();
+        groups.push(FaultGroup { title: inspection.title.clone(), actions: actions.collect() });
     }
-    for node in board.children(None, Kind::Node).filter(|node| !is_off(&node.item)) {
+    if let Some(item) = chosen.filter(|item| matches!(item.kind, Kind::Kubelet | Kind::KubeProxy)) {
+        groups.push(FaultGroup { title: item.name.clone(), actions: of(item) });
+    }
+
+    let node = chosen.and_then(|item| node_of(item, board));
+    groups.push(FaultGroup { title: t!("web-nodes").into(), actions: node_faults(node, board) });
+    groups.push(FaultGroup {
+        title: t!("web-faults-control-plane").into(),
+        actions: control_plane(board).flat_map(of).filter(is_harmful).collect(),
+    });
+
+    groups.retain(|group| !group.actions.is_empty());
+    groups
+}
+
+/// Returns the actions that undo the active faults.
+fn repairs(board: &Board) -> Vec<Action> {
+    let broken_nodes = nodes(board).filter(|node| is_off(node) || is_cut(node));
+    let items = control_plane(board).chain(broken_nodes.take(BROKEN_NODES_MAX));
+    let mut repairs: Vec<Action> =
+        items.flat_map(of).filter(|action| !is_harmful(action)).collect();
+
+    // Every node has these two components, so their labels have to name it.
+    for node in nodes(board).filter(|node| !is_off(node)) {
         for kind in [Kind::Kubelet, Kind::KubeProxy] {
-            let stopped = board.children(Some(&node.item.key), kind).find(|it| is_off(&it.item));
-            for mut action in stopped.map(|it| of(&it.item)).unwrap_or_default() {
-                action.label = format!("{} ({})", action.label, node.item.name);
-                broken.push(action);
+            let stopped = board.children(Some(&node.key), kind).find(|seat| is_off(&seat.item));
+            for mut action in stopped.map(|seat| of(&seat.item)).unwrap_or_default() {
+                action.label = format!("{} ({})", action.label, node.name);
+                repairs.push(action);
             }
         }
     }
-    out.push(FaultGroup { title: t!("web-faults-restore").into(), actions: broken });
-    if let Some(inspection) = inspection.filter(|inspection| !inspection.gone) {
-        let destructive =
-            inspection.actions.iter().filter(|action| !action.expect.is_empty()).cloned();
-        out.push(FaultGroup { title: inspection.title.clone(), actions: destructive.collect() });
-    }
-    if let Some(item) = chosen.filter(|item| matches!(item.kind, Kind::Kubelet | Kind::KubeProxy)) {
-        out.push(FaultGroup { title: item.name.clone(), actions: of(item) });
-    }
-    let destructive = |item: &Item| {
-        of(item).into_iter().filter(|action| !action.expect.is_empty()).collect::<Vec<_>>()
+    repairs
+}
+
+/// Returns all faults of the selected node, or else the first fault of each of the first nodes.
+fn node_faults(selected: Option<&Item>, board: &Board) -> Vec<Action> {
+    let mut faults: Vec<Action> = match selected {
+        Some(node) => of(node).into_iter().filter(is_harmful).collect(),
+        None => {
+            let listed = nodes(board).take(NODES_MAX);
+            listed.filter_map(|node| of(node).into_iter().find(is_harmful)).collect()
+        }
     };
-    let most = if node.is_some() { 2 } else { 1 };
-    let mut node_faults: Vec<Action> =
-        nodes.iter().flat_map(|node| destructive(node).into_iter().take(most)).collect();
-    if board.children(None, Kind::Node).count() == 1
-        && let Some(action) = node_faults.first_mut()
+
+    // No other node can take over the Pods.
+    if nodes(board).count() == 1
+        && let Some(action) = faults.first_mut()
         && matches!(action.deed, UserAction::Fault(Fault::NodeOff(_)))
     {
         action.expect = t!("web-faults-power-off-only-effect").into();
     }
-    out.push(FaultGroup { title: t!("web-nodes").into(), actions: node_faults });
-    out.push(FaultGroup {
-        title: t!("web-faults-control-plane").into(),
-        actions: plane.into_iter().flat_map(destructive).collect(),
-    });
-    out.retain(|group| !group.actions.is_empty());
-    out
+    faults
 }
 
-fn is_off(node: &Item) -> bool {
-    node.state.mark == StatusIcon::Off
+fn nodes(board: &Board) -> impl Iterator<Item = &Item> {
+    board.children(None, Kind::Node).map(|seat| &*seat.item)
 }
 
-fn is_cut(node: &Item) -> bool {
-    node.edges.iter().any(|tie| tie.to == "part/kube-apiserver" && !tie.live)
+fn control_plane(board: &Board) -> impl Iterator<Item = &Item> {
+    let components = CONTROL_PLANE.into_iter().filter_map(|kind| board.root(kind));
+    components.chain(board.children(None, Kind::Etcd)).map(|seat| &*seat.item)
+}
+
+/// Returns the node that an item is, or is on.
+fn node_of<'a>(item: &'a Item, board: &'a Board) -> Option<&'a Item> {
+    if item.kind == Kind::Node {
+        return Some(item);
+    }
+    let parent = board.item(item.parent.as_deref()?)?;
+    (parent.kind == Kind::Node).then_some(parent)
+}
+
+/// Returns whether an action breaks something. Only such an action says what to expect.
+fn is_harmful(action: &Action) -> bool {
+    !action.expect.is_empty()
+}
+
+fn is_off(item: &Item) -> bool {
+    item.state.mark == StatusIcon::Off
+}
+
+fn is_cut(item: &Item) -> bool {
+    item.edges.iter().any(|edge| edge.to == API_SERVER && !edge.live)
 }
 
 /// Returns the fault actions for a node or component. Each injects its fault, or undoes it if it's
 /// active.
 pub fn of(item: &Item) -> Vec<Action> {
-    let key = item.key.clone();
-    let pair = |off: bool, [restore, inject]: [String; 2], [on, away]: [Fault; 2], expect: &str| {
-        if off {
-            Action {
-                label: restore,
-                deed: UserAction::Fault(on),
-                expect: String::new(),
-                undo: None,
-                only_prints: false,
-            }
-        } else {
-            let undo = Some(UserAction::Fault(on));
-            Action {
-                label: inject,
-                deed: UserAction::Fault(away),
-                expect: expect.into(),
-                undo,
-                only_prints: false,
-            }
-        }
-    };
-    match item.kind {
+    let name = &item.name;
+    let switches = match item.kind {
         Kind::Node => {
-            let name = &item.name;
-            let api: Key = "part/kube-apiserver".into();
-            let power = pair(
-                is_off(item),
-                [t!("web-faults-power-on", name), t!("web-faults-power-off", name)],
-                [Fault::NodeOn(key.clone()), Fault::NodeOff(key.clone())],
-                t!("web-faults-power-off-effect"),
-            );
-            let link = pair(
-                is_cut(item),
-                [t!("web-faults-reconnect", name), t!("web-faults-partition", name)],
-                [Fault::HealLink(api.clone(), key.clone()), Fault::CutLink(api, key)],
-                t!("web-faults-partition-effect"),
-            );
-            vec![power, link]
+            vec![power_switch(item), link_switch(item, t!("web-faults-partition-effect"))]
         }
         // A single-member etcd, whose name has no number, is simulated as part of the API server.
-        Kind::Etcd if item.name == "etcd" => Vec::new(),
+        Kind::Etcd if name == "etcd" => Vec::new(),
         Kind::Etcd => {
-            let name = &item.name;
-            let api: Key = "part/kube-apiserver".into();
-            let process = pair(
-                is_off(item),
-                [t!("web-faults-plug", name), t!("web-faults-unplug", name)],
-                [Fault::Plug(key.clone()), Fault::Unplug(key.clone())],
-                t!("web-faults-etcd-unplug-effect"),
-            );
-            let link = pair(
-                is_cut(item),
-                [t!("web-faults-reconnect", name), t!("web-faults-partition", name)],
-                [Fault::HealLink(api.clone(), key.clone()), Fault::CutLink(api, key)],
-                t!("web-faults-etcd-partition-effect"),
-            );
-            vec![process, link]
+            let labels = [t!("web-faults-plug", name), t!("web-faults-unplug", name)];
+            vec![
+                process_switch(item, labels, t!("web-faults-etcd-unplug-effect")),
+                link_switch(item, t!("web-faults-etcd-partition-effect")),
+            ]
         }
         kind => {
             let Some(labels) = about::plug_labels(kind) else { return Vec::new() };
-            let off = item.state.mark == StatusIcon::Off;
-            let names = labels.map(str::to_owned);
-            vec![pair(
-                off,
-                names,
-                [Fault::Plug(key.clone()), Fault::Unplug(key)],
-                about::outage_effect(kind),
-            )]
+            vec![process_switch(item, labels.map(str::to_owned), about::outage_effect(kind))]
         }
+    };
+    switches.into_iter().map(Switch::into_action).collect()
+}
+
+/// A fault and its repair, each with its label.
+struct Switch {
+    is_active: bool,
+    inject: (String, Fault),
+    repair: (String, Fault),
+    /// What the fault does to the cluster.
+    effect: &'static str,
+}
+
+impl Switch {
+    fn into_action(self) -> Action {
+        let undo = UserAction::Fault(self.repair.1.clone());
+        let (label, fault) = if self.is_active { self.repair } else { self.inject };
+
+        Action {
+            label,
+            deed: UserAction::Fault(fault),
+            expect: if self.is_active { String::new() } else { self.effect.into() },
+            undo: (!self.is_active).then_some(undo),
+            only_prints: false,
+        }
+    }
+}
+
+fn power_switch(node: &Item) -> Switch {
+    let Item { key, name, .. } = node;
+    Switch {
+        is_active: is_off(node),
+        inject: (t!("web-faults-power-off", name), Fault::NodeOff(key.clone())),
+        repair: (t!("web-faults-power-on", name), Fault::NodeOn(key.clone())),
+        effect: t!("web-faults-power-off-effect"),
+    }
+}
+
+fn process_switch(item: &Item, [plug, unplug]: [String; 2], effect: &'static str) -> Switch {
+    Switch {
+        is_active: is_off(item),
+        inject: (unplug, Fault::Unplug(item.key.clone())),
+        repair: (plug, Fault::Plug(item.key.clone())),
+        effect,
+    }
+}
+
+fn link_switch(item: &Item, effect: &'static str) -> Switch {
+    let Item { key, name, .. } = item;
+    Switch {
+        is_active: is_cut(item),
+        inject: (t!("web-faults-partition", name), Fault::CutLink(API_SERVER.into(), key.clone())),
+        repair: (t!("web-faults-reconnect", name), Fault::HealLink(API_SERVER.into(), key.clone())),
+        effect,
     }
 }
 

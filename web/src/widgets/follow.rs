@@ -5,12 +5,11 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Command, FollowCommand, FollowState, View};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, KeyboardEvent};
+use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, DiagramAreaAction};
-use crate::platform::dom;
+use crate::platform::dom::found;
 use crate::platform::focus::{self, focus};
 
 /// Sends a Follow command to the worker.
@@ -51,6 +50,7 @@ pub fn Follow(props: &FollowProps) -> Html {
             bus.act.emit(Action::DiagramArea(DiagramAreaAction::Show(view)));
         }
     });
+
     html! {
         <button type="button" class="button follow" {onclick} title={hint}>
             <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d="M2 8h9M8 4.5 11.5 8 8 11.5M14 3v10" /></svg>
@@ -107,6 +107,7 @@ fn progress_dots(here: usize, count: usize, label: String, title: &str) -> Html 
         std::cmp::Ordering::Equal => "here",
         std::cmp::Ordering::Greater => "",
     };
+
     html! {
         <span class="beads" role="img" aria-label={label} title={title.to_owned()}>
             { for (0..count).map(|at| html! { <i class={place(at)}></i> }) }
@@ -120,6 +121,7 @@ pub fn handle_remote_key(event: &KeyboardEvent) -> bool {
     let buttons: &[&str] = match event.key().as_str() {
         "PageDown" => &["next-hop"],
         "PageUp" => &["last-hop"],
+        // The innermost thing that is open closes first.
         "Escape" => &[
             "close-overlay",
             "close-editor",
@@ -131,19 +133,16 @@ pub fn handle_remote_key(event: &KeyboardEvent) -> bool {
         ],
         _ => return false,
     };
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let busy = |element: Element| {
-        matches!(&*element.tag_name(), "INPUT" | "TEXTAREA" | "SELECT")
-            || element.closest("dialog, .menu[open]").is_ok_and(|found| found.is_some())
-    };
-    if event.default_prevented() || target.is_some_and(busy) {
+    if event.default_prevented() || event.target_dyn_into().is_some_and(has_own_keys) {
         return false;
     }
-    let Some(document) = dom::document() else { return false };
-    let button = buttons.iter().find_map(|id| document.get_element_by_id(id));
-    let Some(button) = button.and_then(|element| element.dyn_into::<HtmlElement>().ok()) else {
-        return false;
-    };
+
+    let Some(button) = buttons.iter().find_map(|id| found(&format!("#{id}"))) else { return false };
     button.click();
     true
+}
+
+fn has_own_keys(element: Element) -> bool {
+    matches!(&*element.tag_name(), "INPUT" | "TEXTAREA" | "SELECT")
+        || element.closest("dialog, .menu[open]").is_ok_and(|ancestor| ancestor.is_some())
 }

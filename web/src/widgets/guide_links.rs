@@ -15,7 +15,7 @@ pub fn contents(class: &'static str) -> Option<Html> {
 
 /// Renders the link to the guide that `course build` wrote for the course at this address.
 pub fn course_contents(address: &str) -> Option<Html> {
-    let course = js::property(&js_sys::global(), "orreryCourseWithGuide").as_string()?;
+    let course = js::global("orreryCourseWithGuide").as_string()?;
     (is_available() && address.starts_with(&course))
         .then(|| html! { <a class="button" href={COURSE_GUIDE_FOLDER}>{ t!("guide-read") }</a> })
 }
@@ -70,6 +70,6 @@ fn chapter_address(scene: usize) -> Option<String> {
 /// Returns whether the page may lead to the guide. The single HTML file and a SCORM package have
 /// none, and a figure must stay on its page.
 pub fn is_available() -> bool {
-    let is_single_file = js::property(&js_sys::global(), "orreryInside").is_truthy();
+    let is_single_file = js::global("orreryInside").is_truthy();
     !is_single_file && !lms::is_package() && !query::is_figure()
 }

@@ -32,7 +32,7 @@ use crate::kit::svg::{position, to_pixels};
 use crate::page::{Action, Bus, LayoutAction, ManifestPlace, ShownManifest};
 use crate::platform::deferred;
 use crate::platform::dom::{found, scroll_into_view};
-use crate::platform::focus::DETAILS;
+use crate::platform::focus::{DETAILS, EDITOR};
 use detached::AnnounceDiagram;
 pub use detached::DetachedManifest;
 use document::Document;
@@ -75,7 +75,8 @@ pub fn is_reading_manifest() -> bool {
         return false;
     };
 
-    let (page, lines) = (page.get_bounding_client_rect(), lines.get_bounding_client_rect());
+    let page = page.get_bounding_client_rect();
+    let lines = lines.get_bounding_client_rect();
     (lines.top()..lines.bottom()).contains(&(page.top() + page.height() / 2.0))
 }
 
@@ -153,7 +154,8 @@ pub fn ManifestPane(props: &ManifestPaneProps) -> Html {
     let shapes = use_memo((scene.clone(), *zoom), |(scene, zoom)| shapes(scene, *zoom));
     let selected = props.selected.as_deref().and_then(|key| scene.figure(key));
     let area = selected.map(|figure| to_pixels(figure.area(), *zoom));
-    let pointed = use_pointing(&manifest, &shapes, shapes.iter().find(|it| Some(it.area) == area));
+    let pointed =
+        use_pointing(&manifest, &shapes, shapes.iter().find(|shape| Some(shape.area) == area));
     let highlights = Highlights::of(&manifest, &shapes, pointed.as_ref());
     use_editor_marks(highlights.editor_marks(&manifest));
     use_editor_cursor(&manifest, *is_editing);
@@ -231,7 +233,7 @@ fn use_query(query: ManifestQuery, bus: &Bus) {
 #[hook]
 fn use_editor_marks(marks: String) {
     fn set(marks: &str) {
-        if let Some(editor) = found(".editor .rich") {
+        if let Some(editor) = found(EDITOR) {
             // Fails only for an invalid attribute name.
             let _ = editor.set_attribute("data-marks", marks);
         }
@@ -247,12 +249,14 @@ fn use_editor_marks(marks: String) {
 #[hook]
 fn use_editor_cursor(manifest: &Manifest, is_editing: bool) {
     let subject = manifest.documents.first().map(|document| document.edited_key());
-    let is_subject = |field: &Option<Field>| field.as_ref().map(|it| &it.object) == subject;
+    let is_subject = |field: &Option<Field>| field.as_ref().map(|field| &field.object) == subject;
     let line = manifest.editor_fields.iter().position(is_subject);
 
     let has_moved = use_memo(is_editing, |_| std::cell::Cell::new(false));
     use_effect_with((is_editing, line), move |_| {
-        if let (true, Some(line), Some(editor)) = (is_editing, line, found(".editor .rich"))
+        if is_editing
+            && let Some(line) = line
+            && let Some(editor) = found(EDITOR)
             && !has_moved.replace(true)
         {
             // Fails only for an invalid attribute name.
@@ -272,11 +276,8 @@ fn shapes(scene: &Scene, zoom: f64) -> Vec<FieldShape> {
     let mut shapes = Vec::new();
     for shown in scene.fields() {
         let filled = scene.figures().find(|figure| figure.area() == shown.area);
-        shapes.push(shape(
-            shown.field.clone(),
-            shown.area,
-            filled.map_or(CONTROL_RADIUS, |it| it.r),
-        ));
+        let radius = filled.map_or(CONTROL_RADIUS, |figure| figure.r);
+        shapes.push(shape(shown.field.clone(), shown.area, radius));
     }
     for figure in scene.figures() {
         if let Some(key) = figure.key().filter(|key| !key.contains('#')) {

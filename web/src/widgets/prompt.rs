@@ -105,6 +105,7 @@ pub fn use_prompt(options: PromptOptions) -> Rc<Prompt> {
         let prompt = prompt.clone();
         use_effect_with(prompt.options.choices.id, move |_| prompt.receive_history());
     }
+
     {
         // Another reader has another history. The text in the field stays.
         let prompt = prompt.clone();
@@ -142,7 +143,7 @@ impl Prompt {
             self.interrupt();
         } else if key.is_control("d") {
             if let Some(id) = self.options.reader.command() {
-                self.tell(TerminalCommand::Input { id, text: CTRL_D.into() });
+                self.send_command(TerminalCommand::Input { id, text: CTRL_D.into() });
             }
         } else if key.is_control("l") {
             self.bus.act.emit(Action::Terminal(TerminalAction::Clear));
@@ -172,7 +173,7 @@ impl Prompt {
 
         let id = next_request();
         let line = self.field().line().before().to_owned();
-        self.tell(match self.options.reader {
+        self.send_command(match self.options.reader {
             Reader::Workstation => TerminalCommand::Complete { id, line },
             Reader::Program(command) => TerminalCommand::CompleteInput { id, command, line },
             Reader::Question(_) => return None,
@@ -221,11 +222,11 @@ impl Prompt {
         match self.options.reader {
             Reader::Workstation | Reader::Program(_) if had_text => {}
             // An interrupt would end the session.
-            Reader::Program(id) => self.tell(TerminalCommand::CancelLine { id }),
-            Reader::Question(id) => self.tell(TerminalCommand::Interrupt { id }),
+            Reader::Program(id) => self.send_command(TerminalCommand::CancelLine { id }),
+            Reader::Question(id) => self.send_command(TerminalCommand::Interrupt { id }),
             Reader::Workstation => {
                 for &id in self.options.running.iter() {
-                    self.tell(TerminalCommand::Interrupt { id });
+                    self.send_command(TerminalCommand::Interrupt { id });
                 }
             }
         }
@@ -247,7 +248,7 @@ impl Prompt {
             let id = next_request();
             outbox.lines.push_front(line);
             outbox.request = Some(id);
-            self.tell(TerminalCommand::History { id, command: reader.command() });
+            self.send_command(TerminalCommand::History { id, command: reader.command() });
         }
     }
 
@@ -274,7 +275,7 @@ impl Prompt {
     fn send(&self, line: String) {
         self.options.on_line.emit(line.clone());
         match (self.options.reader.command(), line.trim()) {
-            (Some(id), _) => self.tell(TerminalCommand::Input { id, text: line + "\n" }),
+            (Some(id), _) => self.send_command(TerminalCommand::Input { id, text: line + "\n" }),
             (None, "") => {}
             (None, "clear") => self.bus.act.emit(Action::Terminal(TerminalAction::Clear)),
             // The space keeps the command out of `history`.
@@ -283,7 +284,7 @@ impl Prompt {
         }
     }
 
-    fn tell(&self, command: TerminalCommand) {
+    fn send_command(&self, command: TerminalCommand) {
         self.bus.send.emit(Command::Terminal(command));
     }
 }

@@ -185,13 +185,15 @@ fn Manifest(props: &ManifestProps) -> Html {
 /// the terminal, so that commands see the user's edits.
 fn yaml(tokens: &[(YamlToken, String)], file: Option<&str>, bus: &Bus) -> Html {
     let onclick = {
-        let (bus, text) = (bus.clone(), YamlToken::file_text(tokens));
+        let bus = bus.clone();
+        let text = YamlToken::file_text(tokens);
         let command = file.map(|name| UserAction::Run(format!("nano {name}")));
         Callback::from(move |_: MouseEvent| match &command {
             Some(command) => bus.perform(command),
             None => bus.act.emit(Action::Edit(text.clone())),
         })
     };
+
     html! {
         <div class="manifest">
             <p><span class="mono quiet">{ file.unwrap_or("YAML") }</span><button type="button" class="button" {onclick}>{ t!("web-lesson-open-editor") }</button></p>
@@ -264,13 +266,13 @@ pub fn solution(action: &Remedy) -> Html {
     }
 }
 
-fn action_button(words: &str, deed: UserAction) -> Html {
-    html! { <ActionButton words={words.to_owned()} {deed} /> }
+fn action_button(text: &str, deed: UserAction) -> Html {
+    html! { <ActionButton text={text.to_owned()} {deed} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct ActionButtonProps {
-    words: AttrValue,
+    text: AttrValue,
     deed: UserAction,
 }
 
@@ -278,25 +280,27 @@ struct ActionButtonProps {
 #[component]
 fn ActionButton(props: &ActionButtonProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let did = use_state(|| None::<UserAction>);
+    let performed = use_state(|| None::<UserAction>);
     let title = match props.deed {
         UserAction::Run(_) | UserAction::Open(_) => t!("web-run-hint"),
         UserAction::Fault(_) => t!("web-lesson-fault-hint"),
     };
+
     // A step opens its file by itself, so the text's command for that counts as done.
     let EditorFile(editor_file) = use_context().unwrap_or_default();
-    let opens_editor_file = editor_file.is_some_and(|name| props.words == format!("nano {name}"));
-    let ran = opens_editor_file || did.as_ref() == Some(&props.deed);
-    let label = if ran { t!("web-lesson-run-again") } else { t!("web-lesson-run") };
+    let opens_editor_file = editor_file.is_some_and(|name| props.text == format!("nano {name}"));
+    let has_run = opens_editor_file || performed.as_ref() == Some(&props.deed);
+    let label = if has_run { t!("web-lesson-run-again") } else { t!("web-lesson-run") };
     let onclick = {
         let deed = props.deed.clone();
         Callback::from(move |_: MouseEvent| {
             bus.perform(&deed);
-            did.set(Some(deed.clone()));
+            performed.set(Some(deed.clone()));
         })
     };
+
     html! {
-        <button type="button" class={classes!("run", ran.then_some("ran"))} {title} data-label={label} {onclick}>{ command(&props.words) }</button>
+        <button type="button" class={classes!("run", has_run.then_some("ran"))} {title} data-label={label} {onclick}>{ command(&props.text) }</button>
     }
 }
 

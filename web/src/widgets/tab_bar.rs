@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::kit::icon::{self, icon};
 use crate::page::{Action, Arrangement, Bus, Column, LayoutAction, Page, Screen, Tab};
-use crate::platform::focus::focus;
+use crate::platform::focus::{EDITOR, PROMPT, focus};
 use crate::platform::menus::close_menus;
 
 /// Properties of [`TabBar`].
@@ -99,8 +99,8 @@ fn button(tab: Tab, class: &'static str, props: &TabBarProps, bus: &Bus) -> Html
     let onclick = bus.act.reform(move |_: MouseEvent| {
         close_menus();
         match tab {
-            Tab::Terminal if !is_phone => focus("#command"),
-            Tab::Files if !is_phone => focus(".editor .rich"),
+            Tab::Terminal if !is_phone => focus(PROMPT),
+            Tab::Files if !is_phone => focus(EDITOR),
             // The menu's buttons disappear with it.
             _ if class.is_empty() => focus("#more-tabs > summary"),
             _ => {}
@@ -143,6 +143,7 @@ pub fn expand_button(column: Column, expanded: Option<Column>, bus: &Bus) -> Htm
         Column::Tools => t!("web-workspace-expand"),
         Column::Diagram => t!("web-workspace-expand-diagram"),
     };
+
     html! {
         <button type="button" class="button icon expand" {onclick} title={label} aria-label={label}
             aria-pressed={is_expanded.to_string()}>

@@ -2,23 +2,18 @@
 
 use gloo_timers::callback::Interval;
 use i18n::t;
-use wasm_bindgen::JsCast;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::kit::icon::{self, icon};
 use crate::operations::{notice, open_run};
 use crate::page::{Action, Bus, Notice, Page, Screen, ToastAction};
-use crate::platform::dom::{self, found};
+use crate::platform::dom::{self, descendants, found};
 use crate::platform::window_events::use_window_event;
 use crate::platform::{deferred, query};
 
 /// Renders the current notice, below any warnings about unsaved work.
 pub fn toasts(page: &Page, bus: &Bus) -> Html {
-    let cancel = {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| open_run::open_new_run(&bus))
-    };
+    let cancel = bus.callback(move |bus, _: MouseEvent| open_run::open_new_run(bus));
     let warning =
         |warning: &Notice| toast(warning, Some(ToastAction::DismissWarning(warning.clone())), bus);
 
@@ -60,29 +55,29 @@ fn is_leaving_scene(page: &Page) -> bool {
 
 /// Renders a toast. Without `dismiss`, it stays for as long as its cause does.
 fn toast(notice: &Notice, dismiss: Option<ToastAction>, bus: &Bus) -> Html {
-    let close = dismiss.map(|it| bus.act.reform(move |_: MouseEvent| Action::Toast(it.clone())));
+    let close =
+        dismiss.map(|action| bus.act.reform(move |_: MouseEvent| Action::Toast(action.clone())));
     let label = match &notice.undo {
         Some(_) => Some(t!("web-undo")),
-        None => notice.back.as_ref().map(|action| action.words()),
+        None => notice.button.as_ref().map(|action| action.label()),
     };
     let onclick = {
-        let bus = bus.clone();
         let notice = notice.clone();
         let close = close.clone();
-        Callback::from(move |event: MouseEvent| {
+        bus.callback(move |bus, event: MouseEvent| {
             if let Some(close) = &close {
                 close.emit(event);
             }
             if let Some(undo) = &notice.undo {
                 bus.perform(undo);
-            } else if let Some(action) = &notice.back {
-                notice::perform(action, &bus);
+            } else if let Some(action) = &notice.button {
+                notice::perform(action, bus);
             }
         })
     };
 
     html! {
-        <div class={classes!("toast", notice.bad.then_some("bad"))} role={if notice.bad { "alert" } else { "status" }}>
+        <div class={classes!("toast", notice.is_error.then_some("bad"))} role={if notice.is_error { "alert" } else { "status" }}>
             <p>{ &notice.text }</p>
             if let Some(label) = label {
                 <button type="button" class="button" {onclick}>{ label }</button>
@@ -107,10 +102,10 @@ fn place_toasts() -> Option<()> {
     let gap = found(".header > :is(.space, .breadcrumb)")?;
     let bounds = gap.get_bounding_client_rect();
 
-    let buttons = gap.query_selector_all("button").ok()?;
-    let left = (0..buttons.length())
-        .filter_map(|index| buttons.get(index))
-        .map(|button| button.unchecked_into::<Element>().get_bounding_client_rect().right())
+    let buttons = descendants(&gap, "button");
+    let left = buttons
+        .iter()
+        .map(|button| button.get_bounding_client_rect().right())
         .fold(bounds.left(), f64::max);
     let right = f64::from(gap.parent_element()?.client_width()) - bounds.right();
     toasts.set_attribute("style", &format!("--header-buttons:{left}px {right}px")).ok()

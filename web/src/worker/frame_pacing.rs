@@ -15,6 +15,7 @@ use crate::platform::dom::now_ms;
 /// at least 20 display refreshes, so that at most one refresh in 20 is late. Animations keep
 /// running during the pause.
 const SLOW_FRAME_MS: f64 = 30.0;
+const PAUSE_FACTOR: f64 = 5.0;
 const PAUSE_MIN_MS: f64 = 350.0;
 /// Pause multiplier for large diagrams, where a slow frame delays two refreshes: one for layout and
 /// one for painting.
@@ -39,30 +40,29 @@ struct PacerState {
     acknowledge: Box<dyn Fn(u32)>,
     /// The frame that was drawn but not yet acknowledged, and the timer that will acknowledge it.
     waiting: RefCell<Option<(u32, Timeout)>>,
-    /// How long the last frame took from arrival to paint, in milliseconds.
-    took: Cell<f64>,
-    typed: Cell<f64>,
+    /// How long the last frame took from arrival to paint.
+    took_ms: Cell<f64>,
+    /// When the user last pressed a key.
+    typed_at_ms: Cell<f64>,
     /// Whether the diagram has had a large batch of changes since it was opened.
     is_large: Cell<bool>,
 }
 
 impl FramePacer {
-    /// Creates a pacer that acknowledges frames by calling `ask` with their sequence number.
+    /// Creates a pacer that acknowledges frames by calling `acknowledge` with their sequence number.
     pub fn new(acknowledge: impl Fn(u32) + 'static) -> FramePacer {
-        let acknowledge = Box::new(acknowledge);
-        let (took, typed) = (Cell::new(0.0), Cell::new(f64::NEG_INFINITY));
         FramePacer(Rc::new(PacerState {
-            acknowledge,
+            acknowledge: Box::new(acknowledge),
             waiting: RefCell::default(),
-            took,
-            typed,
+            took_ms: Cell::new(0.0),
+            typed_at_ms: Cell::new(f64::NEG_INFINITY),
             is_large: Cell::default(),
         }))
     }
 
     /// Records a key press.
     pub fn typed(&self) {
-        self.0.typed.set(now_ms());
+        self.0.typed_at_ms.set(now_ms());
     }
 
     /// Ends the current pause, so that the result of a user action appears immediately.
@@ -78,31 +78,36 @@ impl FramePacer {
     /// animation frames, so it requests no more.
     pub fn drawing(&self, frame: &Frame) {
         let Some(window) = web_sys::window() else { return };
-        let (seq, begun) = (frame.seq, now_ms());
-        let still = frame.views.is_empty() && frame.log.is_empty() && frame.clock.playing;
-        let idle = if still { idle_ms(frame.clock.speed) } else { 0.0 };
+        let seq = frame.seq;
+        let arrived_ms = now_ms();
+        let is_idle = frame.views.is_empty() && frame.log.is_empty() && frame.clock.playing;
+        let idle = if is_idle { idle_ms(frame.clock.speed) } else { 0.0 };
+
         for view in &frame.views {
-            let stays = self.0.is_large.get() && view.reset.is_none();
-            self.0.is_large.set(stays || view.ops.len() >= BATCH_FROM);
+            let stays_large = self.0.is_large.get() && view.reset.is_none();
+            self.0.is_large.set(stays_large || view.ops.len() >= BATCH_FROM);
         }
+
         let pacer = self.clone();
-        let drawn = Closure::once_into_js(move || {
+        let on_draw = Closure::once_into_js(move || {
             let state = pacer.0.clone();
             // The paint time isn't known yet, so use the previous frame's duration as an estimate.
-            state.took.set(state.took.get().max(now_ms() - begun));
-            Timeout::new(0, move || state.took.set(now_ms() - begun)).forget();
+            state.took_ms.set(state.took_ms.get().max(now_ms() - arrived_ms));
+            Timeout::new(0, move || state.took_ms.set(now_ms() - arrived_ms)).forget();
             pacer.pause(seq, idle);
         });
+
         // Requesting an animation frame can't fail.
-        let _ = window.request_animation_frame(drawn.unchecked_ref());
+        let _ = window.request_animation_frame(on_draw.unchecked_ref());
     }
 
     fn pause(&self, seq: u32, idle: f64) {
-        let typing = now_ms() - self.0.typed.get() < TYPING_TIMEOUT_MS;
-        let ms = pause_ms(self.0.took.get(), typing, idle, self.0.is_large.get());
+        let is_typing = now_ms() - self.0.typed_at_ms.get() < TYPING_TIMEOUT_MS;
+        let ms = pause_ms(self.0.took_ms.get(), is_typing, idle, self.0.is_large.get());
         if ms == 0.0 {
             return (self.0.acknowledge)(seq);
         }
+
         let pacer = self.clone();
         let timer = Timeout::new(ms as u32, move || {
             if let Some((seq, _)) = pacer.0.waiting.take() {
@@ -119,10 +124,13 @@ fn idle_ms(speed: Speed) -> f64 {
 }
 
 /// Returns the pause after a frame that took `took` milliseconds. The result is at least `idle`.
-fn pause_ms(took: f64, typing: bool, idle: f64, is_large: bool) -> f64 {
-    let pause = (5.0 * took).max(PAUSE_MIN_MS) * if is_large { LARGE_DIAGRAM_FACTOR } else { 1.0 };
-    let busy = if took <= SLOW_FRAME_MS { 0.0 } else { pause.min(PAUSE_MAX_MS) };
-    let while_typing = if typing && took > SLOW_FRAME_MS / 2.0 { TYPING_MS } else { 0.0 };
+fn pause_ms(took: f64, is_typing: bool, idle: f64, is_large: bool) -> f64 {
+    let size_factor = if is_large { LARGE_DIAGRAM_FACTOR } else { 1.0 };
+    let after_slow_frame =
+        ((PAUSE_FACTOR * took).max(PAUSE_MIN_MS) * size_factor).min(PAUSE_MAX_MS);
+
+    let busy = if took <= SLOW_FRAME_MS { 0.0 } else { after_slow_frame };
+    let while_typing = if is_typing && took > SLOW_FRAME_MS / 2.0 { TYPING_MS } else { 0.0 };
     busy.max(while_typing).max(idle)
 }
 
@@ -130,8 +138,8 @@ fn pause_ms(took: f64, typing: bool, idle: f64, is_large: bool) -> f64 {
 mod tests {
     use super::*;
 
-    fn check(took: f64, typing: bool, idle: f64, want: f64) {
-        assert_eq!(pause_ms(took, typing, idle, false), want);
+    fn check(took: f64, is_typing: bool, idle: f64, want: f64) {
+        assert_eq!(pause_ms(took, is_typing, idle, false), want);
     }
 
     #[test]

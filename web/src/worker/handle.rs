@@ -4,7 +4,6 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use i18n::t;
-use js_sys::Function;
 use protocol::{Clock, Command, Message, TimeMessage};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::closure::Closure;
@@ -13,6 +12,7 @@ use web_sys::{ErrorEvent, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
 use crate::gate;
+use crate::platform::js::global_function;
 use crate::platform::{deferred, language};
 use crate::worker::early_message;
 
@@ -37,43 +37,49 @@ pub struct WorkerHandle {
 struct Suspension {
     /// Messages buffered while the worker is suspended. `None` while it's active.
     buffered: RefCell<Option<Vec<Message>>>,
-    /// The sequence number of the last delivered frame, and whether the clock was paused. Before the
-    /// first frame, it runs.
-    frame: Cell<(u32, bool)>,
+    /// The sequence number of the last delivered frame.
+    last_seq: Cell<u32>,
+    /// Whether the clock was paused in that frame. Before the first one, it runs.
+    is_paused: Cell<bool>,
 }
 
 impl Suspension {
     /// Buffers a message while suspended. Returns it if it should be delivered now.
     fn route(&self, message: Message) -> Option<Message> {
         // Autosave messages are never buffered.
-        let keeps = matches!(message, Message::Time(TimeMessage::Kept { .. }));
+        let is_autosave = matches!(message, Message::Time(TimeMessage::Kept { .. }));
         if let Some(buffered) = self.buffered.borrow_mut().as_mut()
-            && !keeps
+            && !is_autosave
         {
             buffered.push(message);
             return None;
         }
+
         if let Message::Frame(frame) = &message {
-            self.frame.set((frame.seq, !frame.clock.playing));
+            self.last_seq.set(frame.seq);
+            self.is_paused.set(!frame.clock.playing);
         }
         Some(message)
     }
 }
 
 impl WorkerHandle {
-    /// Starts a worker. Set `aside` for a secondary worker, which grades submissions or shows a
+    /// Starts a worker. Set `is_secondary` for a secondary worker, which grades submissions or shows a
     /// student's cluster.
     pub fn start(
         on_message: Callback<Message>,
         on_error: Callback<String>,
-        aside: bool,
+        is_secondary: bool,
     ) -> Result<WorkerHandle, String> {
-        let worker = worker(aside).map_err(|_| t!("web-worker-unsupported").to_owned())?;
+        let worker = worker(is_secondary).map_err(|_| t!("web-worker-unsupported").to_owned())?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let suspension = Rc::new(Suspension::default());
+
         let onmessage = {
-            let (worker, waiting) = (worker.clone(), waiting.clone());
-            let (on_message, suspension) = (on_message.clone(), suspension.clone());
+            let worker = worker.clone();
+            let waiting = waiting.clone();
+            let on_message = on_message.clone();
+            let suspension = suspension.clone();
             let on_error = on_error.clone();
             let unread = Unread::default();
             Closure::new(move |event: MessageEvent| match read(&event, &unread) {
@@ -99,19 +105,20 @@ impl WorkerHandle {
                 None => deliver_later(worker.clone(), event, unread.clone()),
             })
         };
+
         let onerror = Closure::new(move |event: ErrorEvent| {
             gate::fail_all();
             on_error.emit(t!("web-worker-failed", error = event.message()));
         });
         worker.set_onmessage(Some(onmessage.as_ref().unchecked_ref()));
         worker.set_onerror(Some(onerror.as_ref().unchecked_ref()));
-        let translation = RefCell::default();
+
         let handle = WorkerHandle {
             worker,
             waiting,
             on_message,
             suspension,
-            translation,
+            translation: RefCell::default(),
             _onmessage: onmessage,
             _onerror: onerror,
         };
@@ -140,13 +147,17 @@ impl WorkerHandle {
 
     /// Delivers the buffered messages, and restarts the clock if it was running.
     pub fn resume(&self) {
-        let ((seq, was_paused), buffered) =
-            (self.suspension.frame.get(), self.suspension.buffered.take());
-        buffered.into_iter().flatten().for_each(|message| self.on_message.emit(message));
+        let seq = self.suspension.last_seq.get();
+        let was_paused = self.suspension.is_paused.get();
+        for message in self.suspension.buffered.take().unwrap_or_default() {
+            self.on_message.emit(message);
+        }
+
         self.sync_language();
         if !was_paused {
             self.send(Command::Clock(Clock::Play));
         }
+
         // The acknowledgment of the last frame may have gone to the other worker.
         self.send(Command::Ack { seq });
     }
@@ -170,11 +181,11 @@ impl Drop for WorkerHandle {
 
 /// Gets a worker from the start script's `orreryWorker`, or falls back to Trunk's
 /// `worker_loader.js`.
-fn worker(aside: bool) -> Result<Worker, JsValue> {
-    let start = js_sys::Reflect::get(&js_sys::global(), &"orreryWorker".into())?;
-    if let Some(start) = start.dyn_ref::<Function>() {
-        return start.call1(&JsValue::NULL, &aside.into())?.dyn_into();
+fn worker(is_secondary: bool) -> Result<Worker, JsValue> {
+    if let Some(start) = global_function("orreryWorker") {
+        return start.call1(&JsValue::NULL, &is_secondary.into())?.dyn_into();
     }
+
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     Worker::new_with_options("./worker_loader.js", &options)

@@ -35,17 +35,17 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let link = &props.link;
     let is_exam = matches!(link.assigned(), Assigned::Exam { .. });
     let finished = if is_exam { saved_exam::finished() } else { None };
-    {
-        let send = bus.send.clone();
-        let needs_code = if props.submission.is_none() { finished.clone() } else { None };
-        use_effect_with((link.clone(), needs_code), move |(link, needs_code)| {
-            send.emit(Command::Class(ClassCommand::Outline(link.to_string())));
-            if let Some(exam) = needs_code {
-                let keys = exam.tasks.iter().map(|task| task.name().to_owned());
-                send.emit(submit(link, keys.zip(saved_exam::final_runs(exam)).collect()));
-            }
-        });
-    }
+
+    // A finished exam is submitted without a click.
+    let unsubmitted = if props.submission.is_none() { finished.clone() } else { None };
+    let send = bus.send.clone();
+    use_effect_with((link.clone(), unsubmitted), move |(link, unsubmitted)| {
+        send.emit(Command::Class(ClassCommand::Outline(link.to_string())));
+        if let Some(exam) = unsubmitted {
+            let keys = exam.tasks.iter().map(|task| task.name().to_owned());
+            send.emit(submit(link, keys.zip(saved_exam::final_runs(exam)).collect()));
+        }
+    });
 
     let outline = props.state.outline.as_ref();
     if outline.is_some_and(|outline| outline.parts.is_empty()) {
@@ -59,6 +59,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
         Assigned::Course => t!("web-assign-course").into(),
         _ => outline.map_or(t!("web-assignment"), |outline| &outline.title).into(),
     };
+
     let content = match (outline, link.assigned()) {
         (None, _) if props.state.failure.is_some() => Html::default(),
         (None, _) => html! { <p role="status">{ t!("web-loading") }</p> },
@@ -101,45 +102,48 @@ pub fn Overview(props: &OverviewProps) -> Html {
 }
 
 fn lessons(link: &ClassLink, outline: &Rc<AssignmentOutline>, is_saving: bool, bus: &Bus) -> Html {
-    let row = |(key, title): &(String, String)| {
-        let url = link.with_part(key).to_string();
-        let progress = storage::get(&progress_key(url.clone())).unwrap_or_default();
-        let (state, status) = match progress.split_once('/') {
-            Some((done, steps)) if done == steps => ("done", t!("web-done").to_owned()),
-            Some((done, steps)) => ("here", t!("web-teach-steps-done", done, steps)),
-            None => ("", t!("web-assignment-not-started").to_owned()),
-        };
-        let onclick = Callback::from(move |_: MouseEvent| location::go(&url));
-        html! {
-            <li><button type="button" class="card" {onclick}>
-                <i class={classes!("check-mark", state)}></i><span>{ title }</span><small>{ status }</small>
-            </button></li>
-        }
-    };
+    let rows = outline.parts.iter().map(|(key, title)| lesson_row(link.with_part(key), title));
     let onclick = {
-        let (link, outline) = (link.clone(), outline.clone());
-        bus.send.reform(move |_: MouseEvent| {
-            let run = |key: &str| {
-                run_address::find(&run_address::key_at(link.with_part(key).to_string()))
-            };
-            submit(
-                &link,
-                outline
-                    .parts
-                    .iter()
-                    .filter_map(|(key, _)| Some((key.clone(), run(key)?)))
-                    .collect(),
-            )
-        })
+        let link = link.clone();
+        let outline = outline.clone();
+        bus.send.reform(move |_: MouseEvent| submit(&link, saved_runs(&link, &outline)))
     };
 
     html! {
         <>
             <p class="quiet">{ if is_saving { t!("web-assignment-note") } else { t!("web-assignment-note-unsaved") } }</p>
-            <ol class="cards">{ for outline.parts.iter().map(row) }</ol>
+            <ol class="cards">{ for rows }</ol>
             <p><button type="button" class="button primary" {onclick}>{ t!("web-lesson-submit") }</button></p>
         </>
     }
+}
+
+fn lesson_row(link: ClassLink, title: &str) -> Html {
+    let url = link.to_string();
+    let progress = storage::get(&progress_key(url.clone())).unwrap_or_default();
+    let (class, status) = match progress.split_once('/') {
+        Some((done, steps)) if done == steps => ("done", t!("web-done").to_owned()),
+        Some((done, steps)) => ("here", t!("web-teach-steps-done", done, steps)),
+        None => ("", t!("web-assignment-not-started").to_owned()),
+    };
+
+    html! {
+        <li><button type="button" class="card" onclick={move |_| location::go(&url)}>
+            <i class={classes!("check-mark", class)}></i><span>{ title }</span><small>{ status }</small>
+        </button></li>
+    }
+}
+
+/// Returns the key and the saved run of each lesson that the student has worked on.
+fn saved_runs(link: &ClassLink, outline: &AssignmentOutline) -> Vec<(String, String)> {
+    let mut runs = Vec::new();
+    for (key, _) in &outline.parts {
+        let storage_key = run_address::key_at(link.with_part(key).to_string());
+        if let Some(run) = run_address::find(&storage_key) {
+            runs.push((key.clone(), run));
+        }
+    }
+    runs
 }
 
 fn submit(link: &ClassLink, runs: Vec<(String, String)>) -> Command {

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{CheckState, GoalMarker, LessonCommand, StepState, Wait};
 use yew::prelude::*;
 
-use super::tell;
+use super::send_on_click;
 use crate::page::Bus;
 
 /// Renders the checks, with `buttons` beside their heading.
@@ -31,7 +31,7 @@ pub fn checks(step: &StepState, wait: Option<Wait>, buttons: Html, bus: &Bus) ->
             <p class="waiting" role="status">
                 if let Some(wait) = wait {
                     { if wait == Wait::Backoff { t!("web-lesson-wait-backoff") } else { t!("web-lesson-wait") } }{ " " }
-                    <button type="button" class="link" onclick={tell(bus, LessonCommand::FastForward)}>{ t!("web-lesson-fast-forward") }</button>
+                    <button type="button" class="link" onclick={send_on_click(bus, LessonCommand::FastForward)}>{ t!("web-lesson-fast-forward") }</button>
                 }
             </p>
         </div>
@@ -50,11 +50,14 @@ fn passes(check: &CheckState) -> bool {
 
 /// Renders a check. Only screen readers get the reasons of failures after the first.
 fn row(check: &CheckState, is_first_failure: bool) -> Html {
-    let status = match (check.done, check.kept) {
-        (true, _) => t!("web-done"),
-        (_, true) => t!("web-lesson-invariant"),
-        _ => &*check.why,
+    let status = if check.done {
+        t!("web-done")
+    } else if check.kept {
+        t!("web-lesson-invariant")
+    } else {
+        &check.why
     };
+
     html! {
         <li class={is_first_failure.then_some("failing")}>
             <i class={classes!("check-mark", passes(check).then_some("done"))}></i>
@@ -66,20 +69,21 @@ fn row(check: &CheckState, is_first_failure: bool) -> Html {
 
 /// Renders the legend for the step's goal markers. The style sheet hides entries that the current
 /// diagram doesn't show.
-pub fn goal_legend(aims: &[GoalMarker]) -> Html {
-    let missing = aims.iter().any(|aim| matches!(aim, GoalMarker::Missing { .. }));
-    let wrong = aims.iter().any(|aim| matches!(aim, GoalMarker::Wrong(_)));
-    if !missing && !wrong {
+pub fn goal_legend(markers: &[GoalMarker]) -> Html {
+    let has_missing = markers.iter().any(|marker| matches!(marker, GoalMarker::Missing { .. }));
+    let has_wrong = markers.iter().any(|marker| matches!(marker, GoalMarker::Wrong(_)));
+    if !has_missing && !has_wrong {
         return Html::default();
     }
+
     html! {
         <ul class="signs">
-            if missing {
+            if has_missing {
                 <li class="missing"><svg viewBox="0 0 24 14" width="24" height="14" aria-hidden="true">
                     <rect x="1" y="1" width="22" height="12" rx="6" stroke-dasharray="1 4" />
                 </svg>{ t!("web-lesson-missing") }</li>
             }
-            if wrong {
+            if has_wrong {
                 <li class="amiss"><svg viewBox="0 0 24 14" width="24" height="14" aria-hidden="true">
                     <path d="M7 2h10v10z" fill="currentColor" stroke="none" color="var(--act)" />
                 </svg>{ t!("web-lesson-wrong") }</li>

@@ -20,12 +20,14 @@ use crate::widgets::buttons::CopyButton;
 fn sign_in(bus: &Bus, link: &ClassLink, name: &str) {
     let previous = run_address::key();
     student::set_name(&student::known_spelling(name));
+
     // The same student sees the form again only if their run no longer has a lesson.
     let switched = run_address::key() != previous;
     let saved = if switched { run_address::saved_run() } else { None };
     if saved.is_some() {
         bus.act.emit(Action::Simulator(SimulatorAction::Resumed));
     }
+
     let start = saved.map_or_else(|| class_start(link.clone()), Start::Share);
     bus.send.emit(Command::Boot { start });
 }
@@ -46,20 +48,19 @@ pub struct NameFormProps {
 pub fn NameForm(props: &NameFormProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     use_effect_with(props.open, |_| focus("#pupil"));
+
     let onsubmit = {
         let props = props.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let form = event.target_dyn_into::<HtmlFormElement>();
-            let field = form.and_then(|form| form.query_selector("input").ok().flatten());
-            let name = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
-            let name = name.map(|field| field.value().trim().to_owned()).unwrap_or_default();
+            let name = entered_name(&event).unwrap_or_default();
             if !name.is_empty() {
                 sign_in(&bus, &props.link, &name);
                 props.onbegin.emit(());
             }
         })
     };
+
     let is_lesson = matches!(props.link.assigned(), protocol::Assigned::Lesson(_));
     html! {
         <form class="body" {onsubmit}>
@@ -69,6 +70,12 @@ pub fn NameForm(props: &NameFormProps) -> Html {
             <p class="end"><button type="submit" class="button primary">{ if is_lesson { t!("web-class-start") } else { t!("web-class-continue") } }</button></p>
         </form>
     }
+}
+
+fn entered_name(event: &SubmitEvent) -> Option<String> {
+    let form: HtmlFormElement = event.target_dyn_into()?;
+    let field: HtmlInputElement = form.query_selector("input").ok()??.dyn_into().ok()?;
+    Some(field.value().trim().to_owned())
 }
 
 /// Properties of [`StudentBadge`].
@@ -104,7 +111,8 @@ pub fn StudentBadge(props: &StudentBadgeProps) -> Html {
 
 /// Returns a click handler that requests a submission code from the worker.
 pub fn submit(bus: &Bus, link: &ClassLink) -> Callback<MouseEvent> {
-    let (send, locks) = (bus.send.clone(), link.locks);
+    let send = bus.send.clone();
+    let locks = link.locks;
     Callback::from(move |_| {
         let name = student::name().unwrap_or_default();
         send.emit(Command::Lesson(LessonCommand::Submit { name, locks }));

@@ -14,6 +14,7 @@ use super::{progress, started};
 use crate::gate::Cleared;
 use crate::operations::saved_exam;
 use crate::page::{Bus, use_language};
+use crate::platform::language;
 use crate::widgets::buttons::{self, CopyButton};
 use crate::widgets::guide_links;
 
@@ -77,6 +78,7 @@ pub fn Course(props: &CourseProps) -> Html {
             render.force_update();
         })
     };
+
     if TAB.get() == CourseTab::Results {
         match saved_exam::finished() {
             // The results belong to the user's own worker, which is paused.
@@ -102,9 +104,12 @@ pub fn Course(props: &CourseProps) -> Html {
         TAB.get()
     };
     let featured = if open == CourseTab::Own { &custom_lessons } else { &course };
+
+    // The banner suggests the lesson that the user left last, or else the first unfinished one.
     let started = if props.is_viewing { Vec::new() } else { started::all() };
     let unfinished = || featured.iter().copied().filter(|card| !done.contains(&card.name));
-    let resumable = started.iter().find_map(|it| unfinished().find(|card| card.name == it.name));
+    let resumable =
+        started.iter().find_map(|lesson| unfinished().find(|card| card.name == lesson.name));
     let next = resumable.or_else(|| unfinished().next());
     let list = LessonList {
         bus: &bus,
@@ -113,10 +118,12 @@ pub fn Course(props: &CourseProps) -> Html {
         next,
         is_viewing: props.is_viewing,
     };
+
     let tab = |tab: CourseTab, title: &str, cards: &[&LessonCard]| {
         let is_open = open == tab;
-        let onclick = show(if tab == CourseTab::Exam { CourseTab::Results } else { tab })
-            .reform(|_: MouseEvent| ());
+        // The Exam tab opens on the last results, if there are any.
+        let target = if tab == CourseTab::Exam { CourseTab::Results } else { tab };
+        let onclick = show(target).reform(|_: MouseEvent| ());
         html! {
             <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
                 { title }
@@ -126,6 +133,7 @@ pub fn Course(props: &CourseProps) -> Html {
             </button>
         }
     };
+
     let content = match open {
         CourseTab::Own => {
             list.tracks(&custom_lessons, props.own.as_ref().map_or(&[], |custom| &custom.summaries))
@@ -142,6 +150,7 @@ pub fn Course(props: &CourseProps) -> Html {
             </section>
         },
     };
+
     html! {
         <div class="body course">
             if !props.is_viewing {
@@ -201,8 +210,12 @@ fn incident_lists(list: &LessonList<'_>, incidents: &[&LessonCard]) -> Html {
 
 /// Returns the number of days since 1970 in the user's time zone.
 fn today() -> usize {
+    const MS_PER_MINUTE: f64 = 60_000.0;
+    const MINUTES_PER_DAY: f64 = 24.0 * 60.0;
+
     let now = js_sys::Date::new_0();
-    ((now.get_time() / 6e4 - now.get_timezone_offset()) / 1_440.0) as usize
+    let local_minutes = now.get_time() / MS_PER_MINUTE - now.get_timezone_offset();
+    (local_minutes / MINUTES_PER_DAY) as usize
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -215,20 +228,19 @@ struct LanguagesProps {
 #[component]
 fn Languages(props: &LanguagesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let mut all = vec![String::new()];
+    let mut codes = vec![String::new()];
     for (language, _) in props.lessons.iter().flat_map(|card| &card.languages) {
-        if !all.contains(language) {
-            all.push(language.clone());
+        if !codes.contains(language) {
+            codes.push(language.clone());
         }
     }
-    if all.len() == 1 {
+    if codes.len() == 1 {
         return Html::default();
     }
-    let choice = |code: String| {
-        buttons::language_button(&code, if code.is_empty() { "en" } else { &code }, &bus)
-    };
+
+    let choice = |code: String| buttons::language_button(&code, language::tag(&code), &bus);
     html! {
-        <p class="row">{ t!("web-course-language") }<span class="choice">{ for all.into_iter().map(choice) }</span></p>
+        <p class="row">{ t!("web-course-language") }<span class="choice">{ for codes.into_iter().map(choice) }</span></p>
     }
 }
 
@@ -242,13 +254,14 @@ struct ProgressTransferProps {
 #[component]
 fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
     use_language();
-    let wrong = use_state(|| false);
+    let is_invalid = use_state(|| false);
     let onchange = {
-        let (props, wrong) = (props.clone(), wrong.setter());
+        let props = props.clone();
+        let is_invalid = is_invalid.setter();
         Callback::from(move |event: Event| {
             let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
             let names = progress::read(&props.lessons, &field.value());
-            wrong.set(names.is_none());
+            is_invalid.set(names.is_none());
             if let Some(names) = names {
                 progress::add(names);
                 props.done.set(progress::done());
@@ -256,13 +269,14 @@ fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
             }
         })
     };
+
     let code = progress::code(&props.lessons, &props.done);
     html! {
         <section>
             <h2>{ t!("web-course-transfer") }</h2>
             <p class="row"><code>{ code.clone() }</code><CopyButton text={Cleared::without_run(code)} label={t!("web-course-copy")} /></p>
-            <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={wrong.to_string()} /></label>
-            <p class="problem" role="status">{ if *wrong { t!("web-course-invalid") } else { "" } }</p>
+            <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={is_invalid.to_string()} /></label>
+            <p class="problem" role="status">{ if *is_invalid { t!("web-course-invalid") } else { "" } }</p>
         </section>
     }
 }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::course;
 use crate::operations::lessons;
-use crate::operations::saved_exam::{self, is_running, seconds, unfinished, update, url};
+use crate::operations::saved_exam::{self, is_running, unfinished, unix_seconds, update, url};
 use crate::page::{Action, Bus, Notice, Screen};
 use crate::platform::dom::confirm;
 use crate::runs::location;
@@ -24,8 +24,16 @@ pub use results::{Results, TaskNavigation};
 /// The time limits to choose from.
 pub const LIMITS_MINUTES: [u32; 4] = [15, 30, 60, 120];
 
+/// How often the timer is drawn again.
+const TICK_MS: u32 = 1_000;
+
 /// Renders a button. `pressed` is `None` unless it is a toggle.
-fn button(label: String, class: &'static str, pressed: Option<bool>, click: Box<dyn Fn()>) -> Html {
+fn button(
+    label: String,
+    class: &'static str,
+    pressed: Option<bool>,
+    click: impl Fn() + 'static,
+) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| click());
     html! { <button type="button" {class} aria-pressed={pressed.map(|pressed| pressed.to_string())} {onclick}>{ label }</button> }
 }
@@ -57,13 +65,16 @@ pub fn TaskBar(props: &TaskBarProps) -> Html {
     });
 
     let onend = {
-        let (bus, is_task_open) = (bus.clone(), props.at.is_some());
+        let bus = bus.clone();
+        let is_task_open = props.at.is_some();
         props.onend.reform(move |()| finish(is_task_open, &bus))
     };
+
     {
-        let (onend, render) = (onend.clone(), render.clone());
+        let onend = onend.clone();
+        let render = render.clone();
         use_effect_with((), move |()| {
-            let ticks = Interval::new(1_000, move || {
+            let ticks = Interval::new(TICK_MS, move || {
                 if unfinished().is_some() && !is_running() {
                     onend.emit(());
                 }
@@ -99,7 +110,7 @@ fn announce_end(bus: &Bus) {
 }
 
 fn time_left(exam: &Exam) -> String {
-    let left = exam.seconds_left(seconds());
+    let left = exam.seconds_left(unix_seconds());
     t!("web-exam-left", time = format!("{}:{:02}", left / 60, left % 60))
 }
 
@@ -110,42 +121,50 @@ fn task_bar(
     render: &UseForceUpdateHandle,
     onend: Callback<()>,
 ) -> Html {
-    let task = |(at, task): (usize, &ExamTask)| {
-        let (number, url, bus) = (at + 1, url(task), bus.clone());
-        let label = if task.is_flagged { format!("{number} ⚑") } else { number.to_string() };
-        let click = move || {
-            if open != Some(at) {
-                lessons::open_fragment(&url, &bus);
-            }
-        };
-        button(label, "button soft", Some(open == Some(at)), Box::new(click))
-    };
-    let flag = open.and_then(|at| {
-        let render = render.clone();
-        let click = move || {
-            update(&|exam| {
-                if let Some(task) = exam.tasks.get_mut(at) {
-                    task.is_flagged = !task.is_flagged;
-                }
-            });
-            render.force_update();
-        };
-        let pressed = Some(exam.tasks.get(at)?.is_flagged);
-        Some(button(t!("web-exam-flag").into(), "button", pressed, Box::new(click)))
-    });
+    let tasks = exam.tasks.iter().enumerate();
+    let task_buttons =
+        tasks.map(|(index, task)| task_button(task, index, open == Some(index), bus));
+    let flag = open.and_then(|index| Some(flag_button(exam.tasks.get(index)?, index, render)));
     let end = move || {
         if confirm(t!("web-exam-confirm")) {
             onend.emit(());
         }
     };
+
     html! {
         <div class="exam-row">
-            { group(t!("web-exam-tasks"), exam.tasks.iter().enumerate().map(task).collect()) }
+            { group(t!("web-exam-tasks"), task_buttons.collect()) }
             { flag.unwrap_or_default() }
-            { button(t!("web-exam-end").into(), "button", None, Box::new(end)) }
+            { button(t!("web-exam-end").into(), "button", None, end) }
             <span role="timer">{ time_left(exam) }</span>
         </div>
     }
+}
+
+fn task_button(task: &ExamTask, index: usize, is_open: bool, bus: &Bus) -> Html {
+    let number = index + 1;
+    let label = if task.is_flagged { format!("{number} ⚑") } else { number.to_string() };
+
+    let url = url(task);
+    let bus = bus.clone();
+    button(label, "button soft", Some(is_open), move || {
+        if !is_open {
+            lessons::open_fragment(&url, &bus);
+        }
+    })
+}
+
+/// Renders the toggle that marks a task for a second look.
+fn flag_button(task: &ExamTask, index: usize, render: &UseForceUpdateHandle) -> Html {
+    let render = render.clone();
+    button(t!("web-exam-flag").into(), "button", Some(task.is_flagged), move || {
+        update(|exam| {
+            if let Some(task) = exam.tasks.get_mut(index) {
+                task.is_flagged = !task.is_flagged;
+            }
+        });
+        render.force_update();
+    })
 }
 
 /// The choices in the setup form.
@@ -177,10 +196,12 @@ pub struct ExamSetupProps {
 pub fn ExamSetup(props: &ExamSetupProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let state = use_state(|| Setup { mix: EXAM_PRESETS[0].1, minutes: 30 });
-    let (setup, send) = (*state, bus.send.clone());
+    let setup = *state;
+    let send = bus.send.clone();
+
     let choice = |label: String, pressed: bool, next: Setup| {
         let state = state.setter();
-        button(label, "button soft", Some(pressed), Box::new(move || state.set(next)))
+        button(label, "button soft", Some(pressed), move || state.set(next))
     };
     let presets = EXAM_PRESETS
         .iter()
@@ -194,8 +215,9 @@ pub fn ExamSetup(props: &ExamSetupProps) -> Html {
     });
     let start = move || {
         let Setup { mix, minutes } = setup;
-        send.emit(Command::DrawExam { mix: mix.to_vec(), minutes, began: seconds() });
+        send.emit(Command::DrawExam { mix: mix.to_vec(), minutes, began: unix_seconds() });
     };
+
     html! {
         <>
             <h2>{ t!("web-exam-new") }</h2>
@@ -203,9 +225,9 @@ pub fn ExamSetup(props: &ExamSetupProps) -> Html {
             { group(t!("web-exam-preset"), presets.collect()) }
             { group(t!("web-exam-domains"), domains.collect()) }
             { group(t!("web-exam-limit"), limits.collect()) }
-            { button(t!("web-exam-start").into(), "button primary", None, Box::new(start)) }
+            { button(t!("web-exam-start").into(), "button primary", None, start) }
             if let Some(onresults) = props.onresults.clone() {
-                { button(t!("web-results-last").into(), "button", None, Box::new(move || onresults.emit(()))) }
+                { button(t!("web-results-last").into(), "button", None, move || onresults.emit(())) }
             }
         </>
     }

@@ -5,10 +5,9 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use protocol::{
-    ClassLink, Key, LessonCard, LessonCommand, LessonState, Locks, StatusIcon, StepState,
-    TextElement, TextNode,
+    ClassCommand, ClassLink, Command, FileCommand, Key, LessonCard, LessonCommand, LessonState,
+    Locks, StatusIcon, StepState, TextElement, TextNode,
 };
-use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use super::class::{self, StudentBadge, SubmissionCode};
@@ -17,12 +16,12 @@ use super::reminder::TaskReminder;
 use super::started::{self, Started};
 use super::step_menu::step_menu;
 use super::tracks::title_and_handler;
-use super::{assignment, checks, progress, questions, solution, tell};
+use super::{assignment, checks, progress, questions, send_on_click, solution};
 use crate::kit::icon::{self, icon};
 use crate::kit::status_icon::Symbol;
 use crate::operations::{lessons, saved_exam};
 use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, Tab};
-use crate::platform::dom::found;
+use crate::platform::dom::{found, scroll_to_first};
 use crate::platform::focus::focus;
 use crate::runs::{lms, location, student};
 use crate::widgets::guide_links;
@@ -62,12 +61,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let shown = use_state(|| lesson.at);
     let shows_solution = use_state(|| false);
     let hints_left_when_asked = use_state(|| 0);
+
     // On the way to the overview, the URL changes before the lesson closes.
     let is_part = *use_memo(props.class.as_ref().map(ClassLink::whole), |_| {
         props.class.as_ref().is_some_and(|link| link.part().is_some())
     });
     let text_pane = use_node_ref();
     use_progress_reports(props);
+
     let solution =
         props.solution.as_deref().filter(|solution| *shows_solution && solution.step == lesson.at);
     use_scrolling(props, *shown, solution.is_some(), *hints_left_when_asked);
@@ -101,6 +102,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let prediction = if has_feedback { step.predict.as_ref() } else { None };
     let early_prediction = prediction.and(prediction_position(step));
     let (before, after) = text.split_at(early_prediction.unwrap_or(text.len()));
+
+    // The reminder finds its task by counting the elements before it.
     let offset = u32::from(has_complaint) + u32::from(early_prediction.is_some());
     let offers_chapter = props.allowed.other_lessons && (*panel.shown == 0 || is_over(lesson));
 
@@ -171,7 +174,7 @@ fn use_progress_reports(props: &LessonProps) {
     let is_assigned = props.class.is_some();
 
     let is_own = props.allowed.other_lessons && props.allowed.saving;
-    use_effect_with((super::address_or(&name), lesson.at + 1, is_own), |(name, step, is_own)| {
+    use_effect_with((super::listed_name(&name), lesson.at + 1, is_own), |(name, step, is_own)| {
         // A lesson from a file or a share link can't be opened from the list.
         let fragment = location::hash();
         if *is_own && (fragment.starts_with(location::LESSON) || fragment == *name) {
@@ -187,7 +190,7 @@ fn use_progress_reports(props: &LessonProps) {
                 assignment::save_progress(earned, count);
             }
             if earned == count && !is_viewing {
-                progress::add([super::address_or(&name)]);
+                progress::add([super::listed_name(&name)]);
             }
         },
     );
@@ -202,22 +205,26 @@ fn use_scrolling(
     hints_left_when_asked: u32,
 ) {
     let step = props.lesson.steps.last();
+
     // A hint that appears only because time has passed doesn't interrupt reading.
     let hints = step.map(|step| {
         (step.hints.len() as u32 + step.hints_left, step.hints_left < hints_left_when_asked)
     });
     let quiz = step.and_then(open_quiz).map(|quiz| quiz.answered);
 
-    use_effect_with(hints, |_| reveal(".lesson .hints"));
-    use_effect_with(step.map(|step| step.failed.is_some()), |_| reveal(".lesson .hint.failed"));
-    use_effect_with(shows_solution, |_| reveal(".lesson .solution"));
-    use_effect_with(is_over(&props.lesson), |_| reveal(".lesson .recap"));
+    use_effect_with(hints, |_| scroll_to_first(".lesson .hints"));
+    use_effect_with(step.map(|step| step.failed.is_some()), |_| {
+        scroll_to_first(".lesson .hint.failed")
+    });
+    use_effect_with(shows_solution, |_| scroll_to_first(".lesson .solution"));
+    use_effect_with(is_over(&props.lesson), |_| scroll_to_first(".lesson .recap"));
+
     // A step without checks has its quiz from the start.
     let has_checks = step.is_some_and(|step| !step.checks.is_empty());
     use_effect_with(quiz.filter(|answer| has_checks || answer.is_some()), |_| {
-        reveal(".lesson fieldset")
+        scroll_to_first(".lesson fieldset")
     });
-    use_effect_with(step.map(checks::count), |_| reveal(".lesson .checks .failing"));
+    use_effect_with(step.map(checks::count), |_| scroll_to_first(".lesson .checks .failing"));
 
     use_effect_with(shown, |_| {
         if let Some(text) = found(".lesson .prose") {
@@ -226,15 +233,6 @@ fn use_scrolling(
         // The button that was clicked is gone or has changed.
         focus(".lesson .prose");
     });
-}
-
-/// Scrolls an element fully into view, or to its top if it doesn't fit.
-fn reveal(selector: &str) {
-    if let Some(element) = found(selector) {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        element.scroll_into_view_with_scroll_into_view_options(&options);
-    }
 }
 
 /// Returns the quiz once the checks have passed, because it asks about what happened.
@@ -292,7 +290,8 @@ impl Panel<'_> {
     fn feedback(&self) -> Html {
         let Panel { props, step, bus, .. } = self;
         let count = step.hints.len() as u32 + step.hints_left;
-        let hints = (1u32..).zip(&step.hints).filter(|_| props.allowed.hints).map(|(number, hint)| html! {
+        let shown_hints = if props.allowed.hints { &step.hints[..] } else { &[] };
+        let hints = (1u32..).zip(shown_hints).map(|(number, hint)| html! {
             <p class="hint"><b>{ icon(BULB_ICON) }{ t!("web-lesson-hint-position", number, count) }</b>{ prose::line(hint) }</p>
         });
 
@@ -335,19 +334,20 @@ impl Panel<'_> {
         let toggle = Callback::from(move |_: MouseEvent| {
             shows_solution.set(!is_open);
             if !is_open {
-                send.emit(protocol::Command::Class(protocol::ClassCommand::SolutionShown));
-                send.emit(protocol::Command::Files(protocol::FileCommand::ShowSolution));
+                send.emit(Command::Class(ClassCommand::SolutionShown));
+                send.emit(Command::Files(FileCommand::ShowSolution));
             }
         });
+
         let buttons = html! {
             <>
                 if !self.locks.solution && !step.solution.is_empty() {
                     <button type="button" onclick={toggle} aria-expanded={is_open.to_string()}>{ t!("web-lesson-solution") }</button>
                 }
-                <button type="button" onclick={tell(bus, LessonCommand::Again)} title={t!("web-lesson-reset-hint")}>{ t!("web-lesson-reset") }</button>
+                <button type="button" onclick={send_on_click(bus, LessonCommand::Again)} title={t!("web-lesson-reset-hint")}>{ t!("web-lesson-reset") }</button>
                 // Skipping runs the solution, which the timeline would then show.
                 if !self.locks.solution {
-                    <button type="button" disabled={step.done || step.skipped} onclick={tell(bus, LessonCommand::Skip)}
+                    <button type="button" disabled={step.done || step.skipped} onclick={send_on_click(bus, LessonCommand::Skip)}
                         title={t!("web-lesson-skip-hint")}>{ t!("web-lesson-skip") }</button>
                 }
             </>
@@ -359,16 +359,17 @@ impl Panel<'_> {
         let Panel { props, step, bus, .. } = self;
         let shown = *self.shown;
         let ask_for_hint = {
-            let request = tell(bus, LessonCommand::Hint);
+            let request = send_on_click(bus, LessonCommand::Hint);
             let when_asked = self.hints_left_when_asked.setter();
             let hints_left = step.hints_left;
             self.with_text(move |event| {
                 when_asked.set(hints_left);
                 request.emit(event);
-                reveal(".lesson .hints");
+                scroll_to_first(".lesson .hints");
             })
         };
         let has_hints = step.hints_left > 0 || !step.hints.is_empty();
+
         // Once a submission code exists, its Copy button becomes the primary button.
         let should_submit = is_over(&props.lesson) && props.submission.is_none();
 
@@ -405,12 +406,12 @@ impl Panel<'_> {
         } else if open_quiz(step).is_some() && !step.done && !step.skipped {
             let show_quiz = self.with_text(|_| {
                 // On a phone, the text isn't on screen until the page has handled this click.
-                Timeout::new(0, || reveal(".lesson fieldset")).forget();
+                Timeout::new(0, || scroll_to_first(".lesson fieldset")).forget();
                 focus(".lesson fieldset button");
             });
             (t!("web-lesson-answer"), Some(show_quiz))
         } else if following < props.lesson.count {
-            let next = tell(bus, LessonCommand::Next);
+            let next = send_on_click(bus, LessonCommand::Next);
             (
                 t!("web-lesson-next"),
                 step.done.then(|| self.with_text(move |event| next.emit(event))),

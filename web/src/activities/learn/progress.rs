@@ -7,6 +7,7 @@ use crate::platform::storage;
 
 /// Crockford's Base32 alphabet, which avoids look-alike characters.
 const DIGITS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+const BITS_PER_DIGIT: usize = 5;
 const STORAGE_KEY: &str = "lessons";
 
 /// Returns the names of the completed lessons.
@@ -16,23 +17,25 @@ pub fn done() -> Vec<String> {
 
 /// Marks lessons as completed.
 pub fn add(names: impl IntoIterator<Item = String>) {
-    let mut all = done();
+    let mut completed = done();
     for name in names {
-        if !all.contains(&name) {
-            all.push(name);
+        if !completed.contains(&name) {
+            completed.push(name);
         }
     }
-    storage::set(STORAGE_KEY, &all.join(" "));
+    storage::set(STORAGE_KEY, &completed.join(" "));
 }
 
 /// Encodes the completed lessons as one bit per lesson number, followed by a check digit.
 pub fn code(lessons: &[LessonCard], done: &[String]) -> String {
     let mut digits = Vec::new();
     for card in lessons.iter().filter(|card| done.contains(&card.name)) {
-        let (at, bit) = (card.number as usize / 5, card.number % 5);
-        digits.resize(digits.len().max(at + 1), 0);
-        digits[at] |= 1 << bit;
+        let index = card.number as usize / BITS_PER_DIGIT;
+        let bit = card.number as usize % BITS_PER_DIGIT;
+        digits.resize(digits.len().max(index + 1), 0);
+        digits[index] |= 1 << bit;
     }
+
     digits.push(check_digit(&digits));
     digits.iter().map(|digit| char::from(DIGITS[*digit as usize])).collect()
 }
@@ -40,22 +43,27 @@ pub fn code(lessons: &[LessonCard], done: &[String]) -> String {
 /// Decodes a progress code into lesson names. Returns `None` if it has a typo.
 pub fn read(lessons: &[LessonCard], code: &str) -> Option<Vec<String>> {
     let letters = code.bytes().filter(u8::is_ascii_alphanumeric);
-    let digit = |letter: u8| {
-        let letter = match letter.to_ascii_uppercase() {
-            b'O' => b'0',
-            b'I' | b'L' => b'1',
-            other => other,
-        };
-        DIGITS.iter().position(|digit| *digit == letter).map(|digit| digit as u8)
-    };
-    let digits: Vec<u8> = letters.map(digit).collect::<Option<_>>()?;
+    let digits: Vec<u8> = letters.map(digit_of).collect::<Option<_>>()?;
     let (last, digits) = digits.split_last()?;
+    if *last != check_digit(digits) {
+        return None;
+    }
+
     let is_done = |card: &&LessonCard| {
-        let digit = digits.get(card.number as usize / 5);
-        digit.is_some_and(|digit| digit & (1 << (card.number % 5)) != 0)
+        let digit = digits.get(card.number as usize / BITS_PER_DIGIT);
+        digit.is_some_and(|digit| digit & (1 << (card.number as usize % BITS_PER_DIGIT)) != 0)
     };
-    let names = lessons.iter().filter(is_done).map(|card| card.name.clone());
-    (*last == check_digit(digits)).then(|| names.collect())
+    Some(lessons.iter().filter(is_done).map(|card| card.name.clone()).collect())
+}
+
+/// Returns the value of a letter. Those that look like 0 or 1 count as these.
+fn digit_of(letter: u8) -> Option<u8> {
+    let letter = match letter.to_ascii_uppercase() {
+        b'O' => b'0',
+        b'I' | b'L' => b'1',
+        other => other,
+    };
+    DIGITS.iter().position(|digit| *digit == letter).map(|digit| digit as u8)
 }
 
 /// Computes a check digit that detects most wrong or swapped digits.
@@ -85,8 +93,8 @@ mod tests {
 
     #[test]
     fn progress_code_round_trips() {
-        let all: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
-        for done in [&[][..], &all[..1], &all[3..9], &all[45..], &all] {
+        let completed: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
+        for done in [&[][..], &completed[..1], &completed[3..9], &completed[45..], &completed] {
             let code = code(&lessons(), done);
             assert!(code.len() <= 11, "{code}");
             assert_eq!(read(&lessons(), &code).as_deref(), Some(done), "{code}");
@@ -97,14 +105,14 @@ mod tests {
 
     #[test]
     fn rejects_a_code_with_a_typo() {
-        let all: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
-        let code = code(&lessons(), &all[3..9]);
+        let completed: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
+        let code = code(&lessons(), &completed[3..9]);
         assert_eq!(read(&lessons(), ""), None);
         assert_eq!(read(&lessons(), "U!"), None);
-        for at in 0..code.len() {
+        for index in 0..code.len() {
             let mut wrong = code.clone().into_bytes();
-            wrong[at] = if wrong[at] == b'7' { b'8' } else { b'7' };
-            assert_eq!(read(&lessons(), &String::from_utf8(wrong).unwrap()), None, "{at}");
+            wrong[index] = if wrong[index] == b'7' { b'8' } else { b'7' };
+            assert_eq!(read(&lessons(), &String::from_utf8(wrong).unwrap()), None, "{index}");
         }
     }
 }

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{Key, LessonCommand, Prediction, Quiz, StatusIcon, TextNode};
 use yew::prelude::*;
 
-use super::tell;
+use super::send_on_click;
 use crate::kit::status_icon::Symbol;
 use crate::page::Bus;
 use crate::platform::focus::focus;
@@ -17,21 +17,23 @@ pub fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Ht
     let kind = format!("{}/", predict.pick);
     let chosen = selected.filter(|key| is_open && key.starts_with(&kind));
     let verdict = match (&predict.picked, &predict.came) {
-        (_, Some(came)) if predict.right => t!("web-lesson-predict-right", answer = came),
-        (Some(picked), Some(came)) => t!("web-lesson-predict-wrong", picked, answer = came),
+        (_, Some(answer)) if predict.right => t!("web-lesson-predict-right", answer),
+        (Some(picked), Some(answer)) => t!("web-lesson-predict-wrong", picked, answer),
         (Some(picked), None) => t!("web-lesson-predict-pending", picked),
-        (None, Some(came)) => t!("web-lesson-predict-answer", answer = came),
+        (None, Some(answer)) => t!("web-lesson-predict-answer", answer),
         (None, None) => String::new(),
     };
-    let button = |key: &Key, class: &'static str, words: String| {
-        let say = tell(bus, LessonCommand::Predict(key.clone()));
+
+    let button = |key: &Key, class: &'static str, label: String| {
+        let send = send_on_click(bus, LessonCommand::Predict(key.clone()));
         let onclick = Callback::from(move |event| {
-            say.emit(event);
+            send.emit(event);
             // The clicked button disappears, so keep focus on the question.
             focus(".predict");
         });
-        html! { <button key={key.clone()} type="button" {class} {onclick}>{ words }</button> }
+        html! { <button key={key.clone()} type="button" {class} {onclick}>{ label }</button> }
     };
+
     html! {
         <div class="predict" tabindex="-1" role="group" aria-labelledby="predict">
             <p id="predict"><strong>{ &predict.ask }</strong></p>
@@ -48,22 +50,24 @@ pub fn prediction(predict: &Prediction, selected: Option<&Key>, bus: &Bus) -> Ht
 
 /// Renders a quiz, and the explanation of the chosen answer.
 pub fn quiz(quiz: &Quiz, bus: &Bus) -> Html {
-    let option = |(at, option): &(u32, Vec<TextNode>)| {
-        let chosen = quiz.answered.filter(|(index, _)| index == at);
+    let option = |(index, option): &(u32, Vec<TextNode>)| {
+        let chosen = quiz.answered.filter(|(answer, _)| answer == index);
         let mark =
             chosen.map(|(_, right)| if right { StatusIcon::Ready } else { StatusIcon::Failed });
         html! {
             <button type="button" class="button soft" aria-pressed={chosen.is_some().to_string()}
-                onclick={tell(bus, LessonCommand::Answer(*at))}>
+                onclick={send_on_click(bus, LessonCommand::Answer(*index))}>
                 { mark.map(|mark| html! { <Symbol {mark} /> }).unwrap_or_default() }<span>{ prose::line(option) }</span>
             </button>
         }
     };
+
     let verdict = match quiz.answered {
         None => "",
         Some((_, true)) => t!("web-lesson-correct"),
         Some((_, false)) => t!("web-lesson-incorrect"),
     };
+
     html! {
         <fieldset>
             <legend>{ prose::line(&quiz.ask) }</legend>

@@ -3,12 +3,11 @@
 use i18n::t;
 use protocol::StepTask;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use crate::page::use_language;
-use crate::platform::dom::use_size;
+use crate::platform::dom::{ScrollListener, descendants, use_size};
 use crate::widgets::prose::{self, EditorFile};
 
 /// Properties of [`TaskReminder`].
@@ -39,23 +38,16 @@ pub fn TaskReminder(props: &TaskReminderProps) -> Html {
         let measure = move || set_below.set(is_out_of_sight(&measured, child).unwrap_or(false));
         measure();
 
-        let listener = Closure::<dyn Fn()>::new(measure);
-        let text = text.cast::<HtmlElement>();
-        if let Some(text) = &text {
-            text.set_onscroll(Some(listener.as_ref().unchecked_ref()));
-        }
-        move || {
-            if let Some(text) = &text {
-                text.set_onscroll(None);
-            }
-            drop(listener);
-        }
+        let listener = text.cast::<HtmlElement>().map(|text| ScrollListener::new(text, measure));
+        move || drop(listener)
     });
 
     let text = props.text.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         // This button is about to disappear. An element in the document can always take the focus.
-        let _ = text.cast::<HtmlElement>().map(|text| text.focus());
+        if let Some(text) = text.cast::<HtmlElement>() {
+            let _ = text.focus();
+        }
 
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Center);
@@ -87,9 +79,8 @@ fn task_element(text: &NodeRef, child: u32) -> Option<Element> {
 /// Returns the text's button for the command that was clicked in the summary.
 fn run_button(text: &NodeRef, event: &MouseEvent) -> Option<HtmlElement> {
     let command = event.target_dyn_into::<Element>()?.closest("code").ok()??.text_content();
-    let buttons = text.cast::<Element>()?.query_selector_all(".run").ok()?;
-    let mut buttons = (0..buttons.length()).filter_map(|index| buttons.get(index));
-    buttons.find(|button| button.text_content() == command)?.dyn_into().ok()
+    let buttons = descendants(&text.cast::<Element>()?, ".run");
+    buttons.into_iter().find(|button| button.text_content() == command)?.dyn_into().ok()
 }
 
 fn is_out_of_sight(text: &NodeRef, child: u32) -> Option<bool> {

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{LessonCommand, LessonState, StepState, TextNode};
 use yew::prelude::*;
 
-use super::tell;
+use super::send_on_click;
 use crate::page::Bus;
 use crate::platform::dom::found;
 
@@ -20,6 +20,7 @@ pub fn step_menu(lesson: &LessonState, shown: u32, onshow: &Callback<u32>, bus: 
             </li>
         }
     };
+
     let segment = |index: u32| match lesson.steps.get(index as usize) {
         None => "",
         Some(step) if step.skipped => "skipped",
@@ -40,7 +41,7 @@ pub fn step_menu(lesson: &LessonState, shown: u32, onshow: &Callback<u32>, bus: 
                 <div class="popup" onclick={close}>
                     <ul>
                         { for (0..).zip(&lesson.steps).map(entry) }
-                        <li><button type="button" onclick={tell(bus, LessonCommand::Anew)} title={t!("web-lesson-restart-hint")}>{ t!("web-lesson-restart") }</button></li>
+                        <li><button type="button" onclick={send_on_click(bus, LessonCommand::Anew)} title={t!("web-lesson-restart-hint")}>{ t!("web-lesson-restart") }</button></li>
                     </ul>
                 </div>
             </details>

@@ -5,8 +5,8 @@ use protocol::{LessonCard, LessonCommand};
 use yew::prelude::*;
 
 use super::orbits::orbits;
+use super::send_on_click;
 use super::started::Started;
-use super::tell;
 use crate::kit::icon::{self, icon};
 use crate::kit::roving_tabindex::move_focus;
 use crate::operations::lessons::open_lesson;
@@ -45,12 +45,12 @@ impl LessonList<'_> {
     /// Returns the CSS classes for a lesson's progress.
     fn state(&self, card: &LessonCard) -> &'static str {
         let is_next = self.next.is_some_and(|next| next.name == card.name);
-        match (self.left_at(card), is_next) {
+        match self.left_at(card) {
             _ if self.is_done(card) => "done",
-            (Some(_), true) => "started here",
-            (Some(_), false) => "started",
-            (None, true) => "here",
-            (None, false) => "",
+            Some(_) if is_next => "started here",
+            Some(_) => "started",
+            None if is_next => "here",
+            None => "",
         }
     }
 
@@ -64,7 +64,8 @@ impl LessonList<'_> {
 
     /// Renders the lesson to continue or to take next, and the overall progress.
     pub fn banner(&self, course: &[&LessonCard]) -> Html {
-        let (done, total) = (self.count_done(course), course.len());
+        let done = self.count_done(course);
+        let total = course.len();
         let next = self.next.map(|card| {
             let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
             let started = self.left_at(card);
@@ -82,6 +83,7 @@ impl LessonList<'_> {
                 </div>
             }
         });
+
         html! {
             <div class="course-banner">
                 { next.unwrap_or_default() }
@@ -99,9 +101,13 @@ impl LessonList<'_> {
     }
 
     fn track(&self, cards: &[&LessonCard], summary: Option<&String>) -> Html {
-        let (track, done, total) = (&cards[0].track, self.count_done(cards), cards.len());
+        let track = &cards[0].track;
+        let done = self.count_done(cards);
+        let total = cards.len();
         let minutes: u32 =
             cards.iter().filter(|card| !self.is_done(card)).map(|card| card.minutes).sum();
+
+        // The built-in incidents are grouped by difficulty within their track.
         let has_levels = summary.is_none() && cards[0].incident;
         let summary = match summary {
             Some(summary) => summary.clone(),
@@ -151,6 +157,7 @@ impl LessonList<'_> {
             Some(started) if !card.incident => t!("web-course-at-step", step = started.step),
             _ => t!("web-course-minutes", count = card.minutes),
         };
+
         html! {
             <li>
                 <button type="button" class={classes!("card", self.state(card))} title={concepts} {onclick}>
@@ -172,7 +179,7 @@ pub fn title_and_handler(
 ) -> (String, Callback<MouseEvent>) {
     let (title, address) = translated(card, bus);
     if is_viewing {
-        return (title, tell(bus, LessonCommand::Start(address)));
+        return (title, send_on_click(bus, LessonCommand::Start(address)));
     }
 
     let bus = bus.clone();

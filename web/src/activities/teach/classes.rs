@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{ClassReport, LessonCard};
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::card_title;
@@ -13,6 +13,7 @@ use super::invite::ClassLinkForm;
 use super::results::ClassResults;
 use crate::kit::icon;
 use crate::page::{ShareState, use_language};
+use crate::platform::dom::input_value;
 
 /// Properties of [`Classes`].
 #[derive(Clone, PartialEq, Properties)]
@@ -29,9 +30,12 @@ pub struct ClassesProps {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Grading {
     #[default]
-    Nothing,
-    /// The number of submissions graded so far, and the total.
-    Runs(u32, u32),
+    Idle,
+    /// `total` is 0 until the workers have counted the submissions.
+    Running {
+        done: u32,
+        total: u32,
+    },
     /// Grading failed. Holds the reason.
     Failed(String),
     Done(Rc<ClassReport>),
@@ -46,6 +50,7 @@ pub fn Classes(props: &ClassesProps) -> Html {
     let graders = use_memo((), |()| Graders::new(grading.setter()));
     let text = use_node_ref();
     let codes = use_mut_ref(String::new);
+
     {
         let graders = graders.clone();
         use_effect_with(props.open, move |_| move || graders.end_if_idle());
@@ -57,8 +62,10 @@ pub fn Classes(props: &ClassesProps) -> Html {
             graders.prepare(&event.target_unchecked_into::<HtmlTextAreaElement>().value());
         })
     };
-    let check = {
-        let (text, codes) = (text.clone(), codes.clone());
+
+    let grade = {
+        let text = text.clone();
+        let codes = codes.clone();
         let link = assigned.trim().to_owned();
         Callback::from(move |_: MouseEvent| {
             let Some(field) = text.cast::<HtmlTextAreaElement>() else { return };
@@ -70,12 +77,13 @@ pub fn Classes(props: &ClassesProps) -> Html {
         let assigned = assigned.setter();
         Callback::from(move |link: String| assigned.set(link))
     };
-    let oninput = onassign.reform(input_value);
+    let oninput = onassign.reform(|event: InputEvent| input_value(&event));
 
     if !props.open {
         return Html::default();
     }
-    let running = matches!(*grading, Grading::Runs(..));
+    let is_running = matches!(*grading, Grading::Running { .. });
+
     html! {
         <div class="classes">
             <ClassLinkForm lessons={props.lessons.clone()} share={props.share.clone()} {onassign} />
@@ -88,7 +96,7 @@ pub fn Classes(props: &ClassesProps) -> Html {
                 <input id="assigned" type="text" class="field" spellcheck="false" autocomplete="off"
                     placeholder={t!("web-teach-assigned-empty")} value={(*assigned).clone()} {oninput} />
                 <p class="row">
-                    <button type="button" class="button outlined" onclick={check} disabled={running}>{ t!("web-teach-grade") }</button>
+                    <button type="button" class="button outlined" onclick={grade} disabled={is_running}>{ t!("web-teach-grade") }</button>
                     <span role="status">{ status_text(&grading) }</span>
                 </p>
             </section>
@@ -99,16 +107,12 @@ pub fn Classes(props: &ClassesProps) -> Html {
     }
 }
 
-pub(super) fn input_value(event: InputEvent) -> String {
-    event.target_unchecked_into::<HtmlInputElement>().value()
-}
-
 fn status_text(grading: &Grading) -> String {
     match grading {
-        Grading::Nothing => String::new(),
-        Grading::Runs(_, 0) => t!("web-teach-starting").into(),
-        Grading::Runs(done, of) => t!("web-teach-grading", done, total = of),
-        Grading::Failed(why) => why.clone(),
+        Grading::Idle => String::new(),
+        Grading::Running { total: 0, .. } => t!("web-teach-starting").into(),
+        Grading::Running { done, total } => t!("web-teach-grading", done, total),
+        Grading::Failed(reason) => reason.clone(),
         Grading::Done(report) if report.all.is_empty() => t!("web-teach-no-codes").into(),
         Grading::Done(report) if !report.totals.is_empty() => {
             let solved = report.totals.iter().filter(|total| total.solved == total.count).count();

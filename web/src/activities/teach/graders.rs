@@ -58,10 +58,12 @@ impl Graders {
             return;
         }
 
-        let of = worker_count(text, core_count());
-        (of..WORKERS_MAX).for_each(|index| self.end(index));
-        for first in 0..of {
-            let part = GradingPart { text: text.to_owned(), first, of };
+        let count = worker_count(text, core_count());
+        for index in count..WORKERS_MAX {
+            self.end(index);
+        }
+        for first in 0..count {
+            let part = GradingPart { text: text.to_owned(), first, of: count };
             self.send(first, ClassCommand::PrepareGrading(part));
         }
     }
@@ -74,15 +76,19 @@ impl Graders {
 
         let count = worker_count(&text, core_count()).max(1);
         self.job.replace(Some(GradingJob { link, text, parts: vec![Part::default(); count] }));
-        self.state.set(Grading::Runs(0, 0));
-        (0..count).for_each(|index| self.send_work(index));
+        self.state.set(Grading::Running { done: 0, total: 0 });
+        for index in 0..count {
+            self.send_work(index);
+        }
     }
 
     /// Ends the workers that were started ahead of time.
     pub fn end_if_idle(&self) {
         self.preparation.take();
         if self.job.borrow().is_none() {
-            (0..WORKERS_MAX).for_each(|index| self.end(index));
+            for index in 0..WORKERS_MAX {
+                self.end(index);
+            }
         }
     }
 
@@ -104,29 +110,29 @@ impl Graders {
         // A worker that can't start reports that at once, so nothing may be borrowed here.
         let graders = Rc::clone(self);
         let own_slot = Rc::clone(&slot);
-        let hear = Callback::from(move |message: Message| {
+        let receive = Callback::from(move |message: Message| {
             let is_current = Rc::ptr_eq(&own_slot, &graders.workers[index].borrow());
             if is_current {
-                graders.hear(index, message);
+                graders.receive(index, message);
             }
             false
         });
-        run_job(&slot, Command::Class(command), hear);
+        run_job(&slot, Command::Class(command), receive);
     }
 
-    fn hear(self: &Rc<Self>, index: usize, message: Message) {
+    fn receive(self: &Rc<Self>, index: usize, message: Message) {
         let is_lost =
             matches!(message, Message::Crashed { .. } | Message::Class(ClassMessage::Failed(_)));
         if is_lost {
             self.end(index);
         }
 
-        let next = self.job.borrow_mut().as_mut().and_then(|job| job.hear(index, message));
+        let next = self.job.borrow_mut().as_mut().and_then(|job| job.receive(index, message));
         match next {
             None => {}
             Some(Next::Work) => self.send_work(index),
             Some(Next::End) => self.end(index),
-            Some(Next::Show(progress @ Grading::Runs(..))) => self.state.set(progress),
+            Some(Next::Show(progress @ Grading::Running { .. })) => self.state.set(progress),
             Some(Next::Show(result)) => {
                 self.job.replace(None);
                 self.end_if_idle();
@@ -199,7 +205,7 @@ impl GradingJob {
         self.parts.iter().all(|part| part.rows.is_some())
     }
 
-    fn hear(&mut self, index: usize, message: Message) -> Option<Next> {
+    fn receive(&mut self, index: usize, message: Message) -> Option<Next> {
         let part_count = self.parts.len();
         let part = self.parts.get_mut(index)?;
 
@@ -217,6 +223,7 @@ impl GradingJob {
                 return Some(if self.is_graded() { Next::Work } else { Next::End });
             }
             Message::Crashed { message, .. } => {
+                // The parts take turns, so this is the position of the submission among all of them.
                 let number = part.done as usize * part_count + index + 1;
                 t!("web-teach-crashed", number, message)
             }
@@ -234,7 +241,8 @@ impl GradingJob {
     /// Returns the progress of all parts, once their total is known.
     fn progress(&self) -> Option<Grading> {
         let total: Option<u32> = self.parts.iter().map(|part| part.count).sum();
-        Some(Grading::Runs(self.parts.iter().map(|part| part.done).sum(), total?))
+        let done = self.parts.iter().map(|part| part.done).sum();
+        Some(Grading::Running { done, total: total? })
     }
 }
 
@@ -273,23 +281,26 @@ mod tests {
     #[test]
     fn the_part_of_a_lost_worker_is_repeated_and_the_last_worker_joins_all() {
         let mut job = job();
-        assert_eq!(job.hear(0, progress(1, 1)), None);
-        assert_eq!(job.hear(1, progress(0, 1)), Some(Next::Show(Grading::Runs(1, 2))));
-        assert_eq!(job.hear(0, graded(0)), Some(Next::End));
+        assert_eq!(job.receive(0, progress(1, 1)), None);
+        assert_eq!(
+            job.receive(1, progress(0, 1)),
+            Some(Next::Show(Grading::Running { done: 1, total: 2 }))
+        );
+        assert_eq!(job.receive(0, graded(0)), Some(Next::End));
 
-        assert_eq!(job.hear(1, crash()), Some(Next::Work));
+        assert_eq!(job.receive(1, crash()), Some(Next::Work));
         assert!(matches!(job.command(1), ClassCommand::Grade { part, .. } if part.first == 1));
-        assert_eq!(job.hear(1, graded(1)), Some(Next::Work));
+        assert_eq!(job.receive(1, graded(1)), Some(Next::Work));
         assert!(matches!(job.command(1), ClassCommand::JoinGrades(rows) if rows.len() == 2));
     }
 
     #[test]
     fn a_second_crash_names_the_submission() {
         let mut job = job();
-        job.hear(1, crash());
-        job.hear(1, progress(2, 9));
+        job.receive(1, crash());
+        job.receive(1, progress(2, 9));
 
-        let Some(Next::Show(Grading::Failed(why))) = job.hear(1, crash()) else { panic!() };
+        let Some(Next::Show(Grading::Failed(why))) = job.receive(1, crash()) else { panic!() };
         assert!(why.starts_with("Submission 6 crashed the simulator."), "{why}");
     }
 }

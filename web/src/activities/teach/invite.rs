@@ -10,16 +10,16 @@ use protocol::{
 use yew::prelude::*;
 
 use super::card_title;
-use super::classes::input_value;
 use crate::activities::author::LinkValidation;
 use crate::activities::learn::exam::LIMITS_MINUTES;
 use crate::gate::{Cleared, use_gate};
 use crate::kit::icon;
 use crate::kit::select::Select;
 use crate::operations::job::run_job;
-use crate::operations::saved_exam::seconds;
+use crate::operations::saved_exam::unix_seconds;
 use crate::page::{Bus, ShareState};
 use crate::places::share::qr_code;
+use crate::platform::dom::input_value;
 use crate::runs::location::{self, url};
 use crate::widgets::buttons::CopyButton;
 
@@ -73,6 +73,7 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
         Some((first, _)) if form.choice.is_empty() => first.to_string(),
         _ => form.choice.clone(),
     };
+
     // A cluster without a lesson has nothing to submit, so it gets a plain share link.
     let is_cluster = props.share.lesson.is_none()
         && props.share.fragment.as_deref() == Some(&value)
@@ -113,6 +114,7 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
         Kind::Exam | Kind::Task => t!("web-assign-exam-note"),
         Kind::Address => t!("web-assign-address-note"),
     };
+
     html! {
         <section class="invite" tabindex="-1">
             <div>
@@ -122,8 +124,8 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
                 if let Some(lesson) = unvalidated {
                     <LinkValidation link={lesson.fragment.clone()} />
                 }
-                if let Err(why) = tasks {
-                    <p class="problem" role="alert">{ why }</p>
+                if let Err(reason) = tasks {
+                    <p class="problem" role="alert">{ reason }</p>
                 }
                 if let Some(link) = &link {
                     <div class="linkrow">
@@ -153,6 +155,7 @@ fn controls(
             state.set(form);
         })
     };
+
     let kinds = [
         (Kind::Lesson, t!("web-assign-lesson")),
         (Kind::Track, t!("web-assign-track")),
@@ -160,6 +163,7 @@ fn controls(
         (Kind::Task, t!("web-assign-task")),
         (Kind::Address, t!("web-assign-address")),
     ];
+
     let tab = |(kind, label): (Kind, &'static str)| {
         let next = InviteForm { kind, choice: String::new(), is_touched: true, ..form.clone() };
         let state = state.setter();
@@ -179,17 +183,19 @@ fn controls(
     } else {
         kinds[form.kind as usize].1
     };
+
     let limit = |(index, count): (usize, &u32)| {
         (index.to_string().into(), t!("web-course-minutes", count = *count).into())
     };
     let limits: Options = LIMITS_MINUTES.iter().enumerate().map(limit).collect();
+
     html! {
         <>
             <p class="choice" role="group" aria-label={t!("web-assign-kind")}>{ for kinds.into_iter().map(tab) }</p>
             <p class="row">
                 if form.kind == Kind::Address {
                     <input type="text" class="field" inputmode="url" aria-label={label} placeholder="https://github.com/…/course.yaml"
-                        {value} oninput={onchoose.reform(input_value)} />
+                        {value} oninput={onchoose.reform(|event: InputEvent| input_value(&event))} />
                 } else {
                     <Select {label} {options} {value} {onchoose} />
                 }
@@ -210,6 +216,7 @@ fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -
     let mut options = Options::new();
     let mut add =
         |value: &str, label: &str| options.push((value.to_owned().into(), label.to_owned().into()));
+
     match kind {
         Kind::Lesson => {
             match (&props.share.lesson, &props.share.fragment) {
@@ -226,22 +233,28 @@ fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -
                 (None, Some(fragment)) => add(fragment, t!("web-teach-cluster-now")),
                 (None, None) => {}
             }
-            props
-                .lessons
-                .iter()
-                .for_each(|card| add(&format!("lesson/{}", card.name), &card.title));
+            for card in props.lessons.iter() {
+                add(&format!("lesson/{}", card.name), &card.title);
+            }
         }
         Kind::Track => {
-            for cards in
-                props.lessons.chunk_by(|a, b| a.track == b.track).filter(|cards| !cards[0].incident)
-            {
+            let tracks = props.lessons.chunk_by(|a, b| a.track == b.track);
+            for cards in tracks.filter(|cards| !cards[0].incident) {
                 let track = &cards[0].track;
                 add(&format!("track/{track}"), &t!("web-course-track", track));
             }
             add("course", t!("web-assign-course"));
         }
-        Kind::Exam => EXAM_PRESETS.iter().for_each(|(name, _)| add(name, name)),
-        Kind::Task => tasks.iter().for_each(|(name, title)| add(name, title)),
+        Kind::Exam => {
+            for (name, _) in EXAM_PRESETS {
+                add(name, name);
+            }
+        }
+        Kind::Task => {
+            for (name, title) in tasks {
+                add(name, title);
+            }
+        }
         Kind::Address => {}
     }
     options
@@ -276,27 +289,27 @@ fn use_tasks(form: &InviteForm) -> Result<Vec<(String, String)>, String> {
             (_, Some((preset, limit))) => Command::DrawExam {
                 mix: EXAM_PRESETS[preset].1.to_vec(),
                 minutes: LIMITS_MINUTES[limit],
-                began: seconds(),
+                began: unix_seconds(),
             },
             (Kind::Task, _) => Command::Class(ClassCommand::ListTasks),
             _ => return,
         };
 
         setter.set(None);
-        let hear = move |message| {
+        let on_message = move |message| {
             let tasks = match message {
                 Message::ExamDrawn(text) => {
                     let tasks = Exam::parse(&text).unwrap_or_default().tasks;
                     Ok(tasks.iter().map(|task| (task.name().to_owned(), String::new())).collect())
                 }
                 Message::Class(ClassMessage::Outline(outline)) => Ok(outline.parts),
-                Message::Class(ClassMessage::Failed(why)) => Err(why),
+                Message::Class(ClassMessage::Failed(reason)) => Err(reason),
                 _ => return false,
             };
             setter.set(Some((question, tasks)));
             true
         };
-        run_job(&worker, command, hear.into());
+        run_job(&worker, command, on_message.into());
     });
 
     match &*answer {

@@ -30,7 +30,7 @@ pub struct ClassResultsProps {
 #[component]
 pub fn ClassResults(props: &ClassResultsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let open = use_state(|| None::<usize>);
+    let open_row = use_state(|| None::<usize>);
     use_effect_with((), |()| focus(".class-results"));
 
     let report = &props.report;
@@ -45,7 +45,7 @@ pub fn ClassResults(props: &ClassResultsProps) -> Html {
             let _ = save_text("class.csv", "text/csv", &table);
         })
     };
-    let tables = Tables { report, open, bus };
+    let tables = Tables { report, open_row, bus };
     let (first_stops, other_stops) = report.stopped.split_at(report.stopped.len().min(STOPS_MAX));
 
     html! {
@@ -88,6 +88,7 @@ fn stop(report: &ClassReport, place: &Stopped) -> Html {
     } else {
         t!("web-teach-unsolved", count, lesson = place.lesson)
     };
+
     html! {
         <li><strong>{ heading }</strong>
             { format!(": {}. ", place.names.join(", ")) }<span class="quiet">{ &place.missing }</span></li>
@@ -145,7 +146,7 @@ fn rejected(report: &ClassReport) -> Html {
 struct Tables<'a> {
     report: &'a Rc<ClassReport>,
     /// The index of the result whose transcript is open.
-    open: UseStateHandle<Option<usize>>,
+    open_row: UseStateHandle<Option<usize>>,
     bus: Bus,
 }
 
@@ -182,11 +183,12 @@ impl Tables<'_> {
 
     fn row(&self, index: usize, columns: usize) -> Html {
         let graded = &self.report.all[index];
-        let is_open = *self.open == Some(index);
-        let open = self.open.setter();
-        let toggle = Callback::from(move |_: MouseEvent| open.set((!is_open).then_some(index)));
+        let is_open = *self.open_row == Some(index);
+        let open_row = self.open_row.setter();
+        let toggle = Callback::from(move |_: MouseEvent| open_row.set((!is_open).then_some(index)));
 
-        let (report, bus) = (self.report.clone(), self.bus.clone());
+        let report = self.report.clone();
+        let bus = self.bus.clone();
         let view = Callback::from(move |_: MouseEvent| {
             let graded = &report.all[index];
             bus.visit.emit(Some((Guest::Student(name(graded).to_owned()), graded.link.clone())));
@@ -198,6 +200,7 @@ impl Tables<'_> {
             0 => t!("web-teach-steps-done", done = graded.done, steps = graded.steps),
             weight => points(weight, graded.percent),
         };
+
         html! {
             <>
                 <tr>

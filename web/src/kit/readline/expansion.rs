@@ -130,7 +130,7 @@ impl Quoting {
     fn advance(&mut self, before: &str, character: char) {
         match (self.closers.last(), character) {
             _ if self.is_escaped => self.is_escaped = false,
-            (Some(closer), _) if *closer == character => {
+            (Some(open), _) if *open == character => {
                 self.closers.pop();
             }
             (Some('\'' | '’'), _) | (Some('"'), '\'' | '‘' | '‚') => {}

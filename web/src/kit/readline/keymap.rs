@@ -78,13 +78,14 @@ impl KeyPress {
             return None;
         }
 
-        match (self.ctrl, self.alt) {
-            (true, false) => control_binding(&self.binding_name()),
-            (false, true) if self.alt_types && self.name.chars().count() == 1 => None,
-            (false, true) => alt_binding(&self.binding_name()),
-            (false, false) if self.name == "ArrowUp" => Some(Command::Older),
-            (false, false) if self.name == "ArrowDown" => Some(Command::Newer),
-            _ => None,
+        let is_typed_with_alt = self.alt_types && self.name.chars().count() == 1;
+        if self.ctrl {
+            // Ctrl with Alt is AltGr on Windows.
+            if self.alt { None } else { control_binding(&self.binding_name()) }
+        } else if self.alt {
+            if is_typed_with_alt { None } else { alt_binding(&self.binding_name()) }
+        } else {
+            plain_binding(&self.name)
         }
     }
 
@@ -101,6 +102,14 @@ impl KeyPress {
             Some(letter) if !self.name.is_ascii() => letter.to_ascii_lowercase(),
             _ => self.name.to_ascii_lowercase(),
         }
+    }
+}
+
+fn plain_binding(name: &str) -> Option<Command> {
+    match name {
+        "ArrowUp" => Some(Command::Older),
+        "ArrowDown" => Some(Command::Newer),
+        _ => None,
     }
 }
 

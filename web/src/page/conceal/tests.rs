@@ -98,7 +98,7 @@ fn a_value_has_no_origin() {
     };
     check(
         |page| page.run.details.written = Some(Rc::new(written)),
-        |page| format!("{:?}", page.shown_side()),
+        |page| format!("{:?}", page.shown_details()),
     );
 }
 

@@ -304,22 +304,30 @@ fn a_refused_address_returns_to_the_previous_one() {
 
 #[test]
 fn an_exam_restricts_no_other_activity() {
-    let check = |run: &str, diagnosis, [handles, hints, examples, saving]: [bool; 4]| {
+    let check = |run: &str, expected: Allowed| {
         let mut tab = Tab::at(EXAM);
         tab.go(Address::of_run(run));
         tab.settle();
-
-        let other_lessons = run != EXAM;
-        let expected = Allowed { diagnosis, handles, hints, examples, other_lessons, saving };
         assert_eq!(tab.page.allowed(), expected, "{run}");
     };
+    let all = Allowed {
+        diagnosis: Diagnosis::Shown,
+        handles: true,
+        hints: true,
+        examples: true,
+        other_lessons: true,
+        saving: true,
+    };
+    let guided = Allowed { examples: false, ..all };
 
-    check(EXAM, Diagnosis::Exam, [false, false, false, true]);
-    check(OWN, Diagnosis::Shown, [true, true, true, true]);
-    check(DRAFT, Diagnosis::Shown, [true, true, true, true]);
-    check(JOB, Diagnosis::Shown, [true, true, false, true]);
-    check(TUTORIAL, Diagnosis::Shown, [true, true, false, true]);
-    check(LECTURE, Diagnosis::Shown, [true, true, false, false]);
+    check(OWN, all);
+    check(DRAFT, all);
+    check(JOB, guided);
+    check(TUTORIAL, guided);
+    check(LECTURE, Allowed { saving: false, ..guided });
+
+    let unaided = Allowed { handles: false, hints: false, other_lessons: false, ..guided };
+    check(EXAM, Allowed { diagnosis: Diagnosis::Exam, ..unaided });
 }
 
 #[test]

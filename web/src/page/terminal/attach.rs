@@ -25,7 +25,9 @@ impl TerminalScreen {
                 entry.attach(&command);
             } else {
                 // In one tab, Ctrl-C and the next line would reach only some of the commands.
-                if !command.is_background && self.tab().entries.iter().any(|it| it.code.is_none()) {
+                if !command.is_background
+                    && self.tab().entries.iter().any(|entry| entry.code.is_none())
+                {
                     self.add_tab();
                 }
                 let mut entry = Entry { line: command.line.clone(), ..Entry::default() };
@@ -56,7 +58,9 @@ impl TerminalScreen {
         let time = |(_, entry): &&(EntryIndex, &Entry)| entry.when.map(|(_, time)| time);
 
         // The commands arrive oldest first, so equal lines in two tabs each keep their own.
-        let waiting = candidates.iter().filter(|(_, it)| it.is_detached || it.was_unanswered);
+        let waiting =
+            candidates.iter().filter(|(_, entry)| entry.is_detached || entry.was_unanswered);
+
         // A job's command line has exited, and leaving a branch interrupts its commands.
         let ended = candidates
             .iter()
@@ -74,7 +78,8 @@ impl Entry {
         self.id = command.id;
         self.reads = command.reads;
         self.code = command.is_background.then_some(0);
-        (self.is_detached, self.was_unanswered) = (false, false);
+        self.is_detached = false;
+        self.was_unanswered = false;
 
         // Even without output, this marks the command as one that has responded.
         let text = if self.blocks.is_empty() { command.text.as_str() } else { "" };
@@ -112,7 +117,7 @@ mod tests {
         let (text, mentions) = (text.into(), Vec::new());
         let message =
             TerminalMessage::Printed { id, text, mentions, fresh: false, reads: None, code: None };
-        screen.hear(message, (0, 0));
+        screen.receive(message, (0, 0));
     }
 
     /// Reloads twice, because a page saves its terminal again while the run replays.

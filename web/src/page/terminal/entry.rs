@@ -165,12 +165,14 @@ impl Entry {
         let mut text = piece.text();
         while !text.is_empty() {
             let block = self.block();
-            let ends = text.match_indices('\n').take(BLOCK_ROWS - block.rows);
-            let (rows, end) = ends.fold((0, 0), |(rows, _), (at, _)| (rows + 1, at + 1));
-            let full = block.rows + rows == BLOCK_ROWS;
-            let (now, rest) = text.split_at(if full { end } else { text.len() });
-            piece.append_like(now, &mut block.pieces);
-            block.rows += rows;
+
+            // The block takes the text up to the newline that fills it, or else all of it.
+            let mut newlines = text.match_indices('\n');
+            let last_newline = newlines.nth(BLOCK_ROWS - block.rows - 1);
+            let (taken, rest) = text.split_at(last_newline.map_or(text.len(), |(at, _)| at + 1));
+
+            piece.append_like(taken, &mut block.pieces);
+            block.rows += taken.matches('\n').count();
             text = rest;
         }
     }

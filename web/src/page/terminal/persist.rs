@@ -22,7 +22,7 @@ use protocol::output::{Color, Link, Piece, Style};
 use protocol::{Annotations, DecisionId, FollowCommand, View};
 
 use super::entry::Entry;
-use super::screen::{LINES_MAX, TerminalAction, TerminalScreen, TerminalTab, When};
+use super::screen::{COMMANDS_MAX, TerminalAction, TerminalScreen, TerminalTab, When};
 use crate::platform::{deferred, storage};
 use crate::runs::run_address;
 
@@ -35,6 +35,8 @@ const COMMAND_OVERHEAD_BYTES: usize = 100;
 /// An upper bound on the tag and separators in a piece's record.
 const PIECE_OVERHEAD_BYTES: usize = 6;
 const STYLE_BYTES_MAX: usize = "255,33554431,33554431".len();
+/// JavaScript's numbers, in which a Follow target reaches the worker, are exact below this.
+const NUMBER_LIMIT: u64 = 1 << 53;
 /// A damaged run file could have any number of tabs.
 const TABS_MAX: usize = 100;
 
@@ -49,7 +51,7 @@ impl TerminalScreen {
         self.tabs.iter().any(|tab| {
             let bytes: usize = tab.entries.iter().map(|entry| entry_bytes(entry)).sum();
             bytes >= BYTES_MAX / self.tabs.len()
-                || tab.entries.len() >= LINES_MAX
+                || tab.entries.len() >= COMMANDS_MAX
                 || tab.entries.iter().any(|entry| entry.is_too_long())
         })
     }
@@ -72,7 +74,7 @@ impl TerminalScreen {
         }
         self.act(TerminalAction::Open(typed_in.unwrap_or(saved.open)), When::default());
 
-        // The emulator is in a later module. If that hasn't loaded yet, `hear` does this later.
+        // The emulator is in a later module. If that hasn't loaded yet, `receive` does this later.
         self.may_have_raw_output = true;
         deferred::SCENE.run(|| self.interpret_restored());
     }
@@ -135,16 +137,26 @@ fn write_output(entry: &Entry, mut surplus: usize) -> String {
 }
 
 fn command_record(entry: &Entry) -> String {
-    let letter = match (entry.echo, entry.has_failed()) {
-        (true, _) if entry.is_note => "n",
-        (true, _) => "#",
-        (false, false) => "$",
-        (false, true) => "!",
+    let tag = if entry.echo {
+        if entry.is_note { "n" } else { "#" }
+    } else if entry.has_failed() {
+        "!"
+    } else {
+        "$"
     };
     match entry.when {
-        Some((branch, at)) => record(&[letter, &entry.line, &branch.to_string(), &at.to_string()]),
-        None => record(&[letter, &entry.line]),
+        Some((branch, at)) => record(&[tag, &entry.line, &branch.to_string(), &at.to_string()]),
+        None => record(&[tag, &entry.line]),
     }
+}
+
+fn read_command(tag: &str, line: &str, when: &[&str]) -> Entry {
+    let when = match when {
+        [branch, at] => branch.parse().ok().zip(at.parse().ok()),
+        _ => None,
+    };
+    let code = Some(i32::from(tag == "!"));
+    Entry { line: line.into(), echo: tag == "#", code, when, ..Entry::default() }
 }
 
 fn follow_record(entry: &Entry) -> String {
@@ -162,8 +174,8 @@ fn read_follow(fields: &[&str]) -> Option<FollowCommand> {
         [number] => Some(FollowCommand::Change(Some(number.parse().ok()?))),
         [view, at, number] => Some(FollowCommand::Decision(DecisionId {
             view: View::named(view).filter(|view| view.is_inside())?,
-            at: at.parse().ok().filter(|at| *at < 1 << 53)?,
-            number: number.parse().ok().filter(|number| *number < 1 << 53)?,
+            at: at.parse().ok().filter(|at| *at < NUMBER_LIMIT)?,
+            number: number.parse().ok().filter(|number| *number < NUMBER_LIMIT)?,
         })),
         _ => None,
     }
@@ -232,12 +244,15 @@ fn record(fields: &[&str]) -> String {
 }
 
 fn read(text: &str) -> TerminalScreen {
-    let (mut screen, mut entry) = (TerminalScreen::default(), None::<Entry>);
+    let mut screen = TerminalScreen::default();
+    let mut entry = None::<Entry>;
     for record in text.split(RECORD) {
         let fields: Vec<&str> = record.split(FIELD).collect();
-        if let Some(whole) = entry.take_if(|_| !matches!(fields[0], "p" | "?" | "r" | "f")) {
-            screen.push(whole);
+        let continues_entry = matches!(fields[0], "p" | "?" | "r" | "f");
+        if !continues_entry && let Some(complete) = entry.take() {
+            screen.push(complete);
         }
+
         match (&fields[..], &mut entry) {
             (["t"], _) if screen.tabs.len() < TABS_MAX => {
                 screen.act(TerminalAction::Add, When::default())
@@ -245,19 +260,8 @@ fn read(text: &str) -> TerminalScreen {
             (["o", at], _) => {
                 screen.act(TerminalAction::Open(at.parse().unwrap_or(0)), When::default())
             }
-            (&[letter @ ("$" | "!" | "#"), line, ref when @ ..], _) => {
-                let when = match when {
-                    [branch, at] => branch.parse().ok().zip(at.parse().ok()),
-                    _ => None,
-                };
-                let code = Some(i32::from(letter == "!"));
-                entry = Some(Entry {
-                    line: line.into(),
-                    echo: letter == "#",
-                    code,
-                    when,
-                    ..Entry::default()
-                });
+            (&[tag @ ("$" | "!" | "#"), line, ref when @ ..], _) => {
+                entry = Some(read_command(tag, line, when));
             }
             (&["n", text], _) => entry = Some(Entry::note(text.into())),
             (["p", fields @ ..], Some(entry)) => entry.add(&read_piece(fields)),

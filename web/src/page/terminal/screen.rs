@@ -8,9 +8,9 @@ use super::entry::{CLEAR_SCREEN, Entry, INTERRUPTED};
 use crate::platform::deferred;
 
 /// The maximum number of commands per tab.
-pub(super) const LINES_MAX: usize = 200;
+pub(super) const COMMANDS_MAX: usize = 200;
 /// How many commands a full tab discards at once. Each removal makes the browser restyle all the others.
-const LINES_DROPPED: usize = 50;
+const COMMANDS_DROPPED: usize = 50;
 
 /// A branch ID and a simulated time on it.
 pub type When = (u32, Micros);
@@ -160,7 +160,7 @@ impl TerminalScreen {
     }
 
     /// Applies a message from the worker.
-    pub fn hear(&mut self, message: TerminalMessage, now: When) {
+    pub fn receive(&mut self, message: TerminalMessage, now: When) {
         // These messages wait for the `scene` module, so the emulator can be in it too.
         deferred::SCENE.run(|| {
             self.interpret_restored();
@@ -171,16 +171,7 @@ impl TerminalScreen {
     fn apply(&mut self, message: TerminalMessage, now: When) {
         match message {
             TerminalMessage::Printed { id, text, mentions, fresh, reads, code } => {
-                if let Some(at) = self.unanswered.iter().position(|entry| entry.id == id) {
-                    let entry = Rc::unwrap_or_clone(self.unanswered.remove(at));
-                    self.push(Entry { when: None, ..entry });
-                }
-                if let Some(at) = self.closed.iter().position(|entry| entry.id == id) {
-                    let entry = Rc::unwrap_or_clone(self.closed.remove(at));
-                    if code.is_none() {
-                        self.push(entry);
-                    }
-                }
+                self.show_again(id, code.is_none());
                 if let Some(entry) = self.entry_mut(id) {
                     if fresh {
                         entry.print(CLEAR_SCREEN, &[]);
@@ -211,10 +202,24 @@ impl TerminalScreen {
         }
     }
 
+    /// Brings back the entry of a command that has printed, if that was taken off the screen.
+    fn show_again(&mut self, id: u32, is_running: bool) {
+        if let Some(at) = self.unanswered.iter().position(|entry| entry.id == id) {
+            let entry = Rc::unwrap_or_clone(self.unanswered.remove(at));
+            self.push(Entry { when: None, ..entry });
+        }
+        if let Some(at) = self.closed.iter().position(|entry| entry.id == id) {
+            let entry = Rc::unwrap_or_clone(self.closed.remove(at));
+            if is_running {
+                self.push(entry);
+            }
+        }
+    }
+
     /// Sets the target of a command's Follow button. A refusal takes precedence over a change, and a
     /// change over a request.
-    pub fn leads(&mut self, id: u32, what: FollowCommand) {
-        let rank = |what: FollowCommand| match what {
+    pub fn set_follow_target(&mut self, id: u32, target: FollowCommand) {
+        let rank = |target: FollowCommand| match target {
             FollowCommand::Decision(decision) if decision.view == View::ApiServer => 3,
             FollowCommand::Change(_) => 2,
             FollowCommand::Request(_) => 1,
@@ -222,9 +227,9 @@ impl TerminalScreen {
         };
 
         if let Some(entry) = self.entry_mut(id)
-            && entry.follow.is_none_or(|old| rank(old) <= rank(what))
+            && entry.follow.is_none_or(|old| rank(old) <= rank(target))
         {
-            entry.follow = Some(what);
+            entry.follow = Some(target);
         }
     }
 
@@ -244,8 +249,8 @@ impl TerminalScreen {
     }
 
     /// Applies a user action.
-    pub fn act(&mut self, act: TerminalAction, now: When) {
-        match act {
+    pub fn act(&mut self, action: TerminalAction, now: When) {
+        match action {
             TerminalAction::Run { id, line } => {
                 let is_offer = |entry: &Rc<Entry>| entry.was_unanswered && entry.line == line;
                 if let Some(at) = self.tab().entries.iter().position(is_offer) {
@@ -263,18 +268,18 @@ impl TerminalScreen {
             }
             TerminalAction::Add => self.add_tab(),
             TerminalAction::Open(at) => self.open = at.min(self.tabs.len() - 1),
-            TerminalAction::Close(at) => {
-                if self.tabs.len() > 1 && at < self.tabs.len() {
-                    let tab = self.tabs.remove(at);
-                    self.closed.extend(tab.entries.iter().filter(|it| it.code.is_none()).cloned());
-                    self.open = if self.open > at {
-                        self.open - 1
-                    } else {
-                        self.open.min(self.tabs.len() - 1)
-                    };
-                }
-            }
+            TerminalAction::Close(at) => self.close_tab(at),
         }
+    }
+
+    fn close_tab(&mut self, at: usize) {
+        if self.tabs.len() == 1 || at >= self.tabs.len() {
+            return;
+        }
+
+        let tab = self.tabs.remove(at);
+        self.closed.extend(tab.entries.iter().filter(|entry| entry.code.is_none()).cloned());
+        self.open = if self.open > at { self.open - 1 } else { self.open.min(self.tabs.len() - 1) };
     }
 
     fn add_transcript(&mut self, transcript: Vec<protocol::TranscriptEntry>) {
@@ -337,8 +342,11 @@ impl TerminalScreen {
         for entry in self.tabs.iter_mut().flat_map(|tab| &mut Rc::make_mut(tab).entries) {
             let entry = Rc::make_mut(entry);
             entry.is_detached |= entry.code.is_none();
-            (entry.code, entry.reads, entry.follow) = (entry.code.or(Some(0)), None, None);
-            (entry.id, entry.when) = (0, None);
+            entry.code = entry.code.or(Some(0));
+            entry.id = 0;
+            entry.reads = None;
+            entry.follow = None;
+            entry.when = None;
         }
     }
 
@@ -375,11 +383,14 @@ impl TerminalScreen {
 
     /// Appends a command to the open tab.
     pub(super) fn push(&mut self, entry: Entry) {
-        let entries = &mut Rc::make_mut(&mut self.tabs[self.open]).entries;
-        entries.push(Rc::new(entry));
-        let surplus = if entries.len() > LINES_MAX { LINES_DROPPED } else { 0 };
-        let dropped = entries.extract_if(..surplus, |entry| entry.code.is_some()).count();
-        Rc::make_mut(&mut self.tabs[self.open]).dropped += dropped;
+        let tab = Rc::make_mut(&mut self.tabs[self.open]);
+        tab.entries.push(Rc::new(entry));
+
+        // A running command stays, however old it is.
+        if tab.entries.len() > COMMANDS_MAX {
+            let ended = tab.entries.extract_if(..COMMANDS_DROPPED, |entry| entry.code.is_some());
+            tab.dropped += ended.count();
+        }
     }
 }
 
@@ -408,8 +419,8 @@ mod tests {
         run(&mut screen, 1, "kubectl delete pod web-1");
         let key = "pod/default/web-1".into();
         let mention = Mention { start: 5, end: 10, key, field: String::new() };
-        screen.hear(printed(1, "pod \"web-1\" deleted\n", vec![mention]), START);
-        screen.hear(TerminalMessage::Echo { line: "kubectl get pods".into() }, START);
+        screen.receive(printed(1, "pod \"web-1\" deleted\n", vec![mention]), START);
+        screen.receive(TerminalMessage::Echo { line: "kubectl get pods".into() }, START);
         let want = "$ kubectl delete pod web-1\npod \"web-1\" deleted\n# kubectl get pods\n";
         let entries = &screen.tab().entries;
         assert_eq!(transcript(entries), want);
@@ -425,7 +436,7 @@ mod tests {
         run(&mut screen, 2, "kubectl get nodes -o name");
         screen.clear_all();
         assert_eq!(transcript(&screen.tab().entries), "");
-        screen.hear(printed(2, "node/node-1\n", Vec::new()), START);
+        screen.receive(printed(2, "node/node-1\n", Vec::new()), START);
         let want = "$ kubectl get nodes -o name\nnode/node-1\n";
         assert_eq!(transcript(&screen.tab().entries), want);
     }
@@ -451,7 +462,7 @@ mod tests {
 
         screen.act(TerminalAction::Clear, START);
         assert_eq!(screen.tab().activity(), TerminalActivity::Reading(1));
-        screen.hear(printed(1, "pwd\n/\n", vec![]), START);
+        screen.receive(printed(1, "pwd\n/\n", vec![]), START);
         assert_eq!(transcript(&screen.tab().entries), "$ ssh\n/ # pwd\n/\n");
     }
 
@@ -460,8 +471,8 @@ mod tests {
         let mut screen = TerminalScreen::default();
         run(&mut screen, 1, "ls");
         run(&mut screen, 2, "ssh");
-        screen.hear(printed(2, &"old\n".repeat(300), vec![]), START);
-        screen.hear(printed(2, "\x1b[H\x1b[Jnew\n", vec![]), START);
+        screen.receive(printed(2, &"old\n".repeat(300), vec![]), START);
+        screen.receive(printed(2, "\x1b[H\x1b[Jnew\n", vec![]), START);
         assert_eq!(transcript(&screen.tab().entries), "$ ls\n$ ssh\nnew\n");
         assert_eq!(screen.tab().cleared_commands(), 1);
     }
@@ -471,7 +482,7 @@ mod tests {
         let mut screen = TerminalScreen::default();
         run(&mut screen, 1, "x");
         let mention = Mention { start: 1, end: 90, key: "pod/a/b".into(), field: String::new() };
-        screen.hear(printed(1, "äöü\n", vec![mention]), START);
+        screen.receive(printed(1, "äöü\n", vec![mention]), START);
         assert_eq!(transcript(&screen.tab().entries), "$ x\näöü\n");
     }
 
@@ -480,7 +491,7 @@ mod tests {
         let mut screen = TerminalScreen::default();
         run(&mut screen, 1, "seq");
         for _ in 0..60 {
-            screen.hear(printed(1, &"row\n".repeat(BLOCK_ROWS + 1), vec![]), START);
+            screen.receive(printed(1, &"row\n".repeat(BLOCK_ROWS + 1), vec![]), START);
             screen.drop_old_lines();
         }
         let entry = &screen.tab().entries[0];
@@ -504,11 +515,11 @@ mod tests {
     #[test]
     fn a_command_keeps_its_position_when_older_ones_are_discarded() {
         let mut screen = TerminalScreen::default();
-        for id in 0..LINES_MAX as u32 + 7 {
+        for id in 0..COMMANDS_MAX as u32 + 7 {
             screen.push(Entry { id, code: Some(0), ..Entry::default() });
         }
         let tab = screen.tab();
-        assert_eq!(tab.dropped, LINES_DROPPED);
+        assert_eq!(tab.dropped, COMMANDS_DROPPED);
         assert!((tab.dropped..).zip(&tab.entries).all(|(at, entry)| at == entry.id as usize));
     }
 
@@ -516,12 +527,12 @@ mod tests {
     fn a_running_command_outlasts_the_scrollback_and_clear() {
         let mut screen = TerminalScreen::default();
         run(&mut screen, 1, "watch");
-        screen.hear(printed(1, "old\n", vec![]), START);
-        for _ in 0..LINES_MAX {
+        screen.receive(printed(1, "old\n", vec![]), START);
+        for _ in 0..COMMANDS_MAX {
             screen.push(Entry { code: Some(0), ..Entry::default() });
         }
         screen.act(TerminalAction::Clear, START);
-        screen.hear(printed(1, "new\n", vec![]), START);
+        screen.receive(printed(1, "new\n", vec![]), START);
         assert_eq!(transcript(&screen.tab().entries), "$ watch\nnew\n");
     }
 
@@ -537,8 +548,8 @@ mod tests {
         let code = Some(INTERRUPTED);
         let ended =
             TerminalMessage::Printed { id: 2, text, mentions, fresh: false, reads: None, code };
-        screen.hear(ended, START);
-        screen.hear(printed(1, "^C\n", vec![]), START);
+        screen.receive(ended, START);
+        screen.receive(printed(1, "^C\n", vec![]), START);
         assert_eq!(transcript(&screen.tab().entries), "$ ssh\n^C\n");
     }
 
@@ -548,7 +559,7 @@ mod tests {
         run(&mut screen, 1, "a");
         screen.act(TerminalAction::Add, START);
         run(&mut screen, 2, "b");
-        screen.hear(printed(1, "late\n", vec![]), START);
+        screen.receive(printed(1, "late\n", vec![]), START);
         assert_eq!(transcript(&screen.tabs[0].entries), "$ a\nlate\n");
         assert_eq!(transcript(&screen.tab().entries), "$ b\n");
         screen.act(TerminalAction::Close(0), START);

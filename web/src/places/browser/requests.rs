@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::kit::display::{duration, moment};
 use crate::kit::icon::{self, icon};
+use crate::kit::object_key::name_of;
 use crate::kit::status_icon::Symbol;
 use crate::page::{Action, Bus};
 use crate::platform::dom::found;
@@ -24,11 +25,6 @@ fn involves(trace: &Trace, key: &Key) -> bool {
     trace.from == *key
         || trace.services.contains(key)
         || trace.hops.iter().any(|hop| hop.key.as_ref() == Some(key))
-}
-
-/// Returns the last part of a key, which is the object's name.
-pub fn name_of(key: &str) -> &str {
-    key.rsplit('/').next().unwrap_or(key)
 }
 
 /// Renders the counts of all requests, which include those that Pods send by themselves.
@@ -87,6 +83,7 @@ pub fn RequestPath(RequestPathProps { trace, onclose }: &RequestPathProps) -> Ht
 
     // The hop that dropped a request is usually its last one, which is out of sight.
     let hops = use_node_ref();
+
     {
         let hops = hops.clone();
         use_effect_with(trace.id, move |_| {

@@ -16,11 +16,8 @@ pub fn notes(list: &ProblemList, bus: &Bus) -> Html {
     let notes = list.assumptions.iter().map(|note| {
         html! { <p>{ open_link("", &note.object, &note.key, bus) }{ &note.text }</p> }
     });
-    section(
-        notes
-            .chain((more > 0).then(|| html! { <p>{ t!("web-assumptions-more", more) }</p> }))
-            .collect(),
-    )
+    let rest = (more > 0).then(|| html! { <p>{ t!("web-assumptions-more", more) }</p> });
+    section(notes.chain(rest).collect())
 }
 
 /// Renders an object's assumptions and the description of its images.
@@ -46,18 +43,19 @@ fn section(items: Vec<Html>) -> Html {
     }
 }
 
-/// The text area is uncontrolled, so that updates of the cluster don't undo the user's typing.
+/// Renders the form that describes an image. Its text area is uncontrolled, so that updates of the
+/// cluster don't undo the user's typing.
 fn form(description: &ImageDescription, bus: &Bus) -> Html {
     let ImageDescription { text, help, command_start, command_end } = description.clone();
-    let (key, field, run) = (format!("{command_start}{text}"), NodeRef::default(), bus.run.clone());
+    let key = format!("{command_start}{text}");
+    let field = NodeRef::default();
+
     let typed = field.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let value =
-            typed.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-        let json =
-            js_sys::JSON::stringify(&JsValue::from(value)).map(String::from).unwrap_or_default();
-        run.emit(format!("{command_start}{}{command_end}", json.replace('\'', "\\u0027")));
+    let onclick = bus.run.reform(move |_: MouseEvent| {
+        let text = typed.cast::<HtmlTextAreaElement>().map(|field| field.value());
+        format!("{command_start}{}{command_end}", json_string(&text.unwrap_or_default()))
     });
+
     html! {
         <section {key} class="assumptions">
             <label>{ t!("web-assumptions-description") }<textarea ref={field} rows="6" spellcheck="false" defaultvalue={text} /></label>
@@ -65,4 +63,10 @@ fn form(description: &ImageDescription, bus: &Bus) -> Html {
             <button type="button" class="button soft" {onclick}>{ t!("web-assumptions-save") }</button>
         </section>
     }
+}
+
+/// Encodes text as a JSON string without apostrophes, because the command has it in single quotes.
+fn json_string(text: &str) -> String {
+    let json = js_sys::JSON::stringify(&JsValue::from(text)).map(String::from);
+    json.unwrap_or_default().replace('\'', "\\u0027")
 }

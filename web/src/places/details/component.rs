@@ -8,6 +8,7 @@ use super::heading::Heading;
 use super::{DetailsProps, actions, facts, undrawn};
 use crate::kit::about;
 use crate::kit::display::KindName;
+use crate::kit::object_key::name_of;
 use crate::page::{Action, Bus, DiagramAreaAction};
 use crate::widgets::{buttons, faults};
 
@@ -16,12 +17,12 @@ pub fn describe(key: &Key, props: &DetailsProps, bus: &Bus) -> (Heading, Html) {
     if let Some(item) = &props.item {
         return describe_item(item, props.has_own_diagram, bus);
     }
-    if let Some(item) = undrawn::component(key, &props.side.problems.problems) {
+    if let Some(item) = undrawn::component(key, &props.details.problems.problems) {
         return describe_item(&item, props.has_own_diagram, bus);
     }
 
-    let name = key.rsplit('/').next().unwrap_or_default();
-    (Heading { place: undrawn::kind_word(key).into(), ..Heading::plain(name) }, Html::default())
+    let heading = Heading { place: undrawn::kind_word(key).into(), ..Heading::plain(name_of(key)) };
+    (heading, Html::default())
 }
 
 /// Says what an item does, and what happens while it's down.
@@ -29,7 +30,8 @@ fn describe_item(item: &Item, has_own_diagram: bool, bus: &Bus) -> (Heading, Htm
     // A load balancer has the cloud provider's shape, but that description doesn't apply to it.
     let name = KindName::of(item);
     let kind = if name == KindName::of_kind(item.kind) { item.kind } else { Kind::Object };
-    let (purpose, outage) = (about::description(kind), about::outage_effect(kind));
+    let purpose = about::description(kind);
+    let outage = about::outage_effect(kind);
 
     let place = if outage.is_empty() { name.singular } else { t!("web-details-component") };
     let heading =

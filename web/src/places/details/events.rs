@@ -35,11 +35,11 @@ impl Log {
     /// Collects the lines about the selected object, or else those that pass the filter.
     pub fn of(page: &Page) -> Log {
         let time = &page.run.time;
-        let branch = time.look().map_or(time.track.runs, |look| look.branch);
+        let branch = time.look().map_or(time.track.running_branch, |look| look.branch);
         let is_listed = |line: &&Rc<LogLine>| match page.run.details.selected.as_deref() {
             // The log's warnings repeat the object's Events.
             Some(key) => !line.warning && line.about.as_deref() == Some(object_of(key)),
-            None => page.filter.takes(line, None),
+            None => page.filter.matches(line, None),
         };
         let all: Vec<&Rc<LogLine>> = time.track.lines(branch).filter(is_listed).collect();
 
@@ -82,6 +82,7 @@ pub fn Events(props: &EventsProps) -> Html {
         Some(_) => timeline_checkbox(props.log.filter, &bus),
         None => filter_menu(props.log.filter, &bus),
     };
+
     html! {
         <div class="events">
             { Section::Events.heading(controls) }
@@ -126,7 +127,9 @@ fn rows<'a>(log: &'a Log, inspection: Option<&'a Inspection>) -> Vec<ListedEvent
 
 /// Renders a row as a button that goes to its time.
 fn render(row: &ListedEvent<'_>, is_tab_stop: bool, bus: &Bus) -> Html {
-    let (bus, at, about) = (bus.clone(), row.at, row.about.cloned());
+    let bus = bus.clone();
+    let at = row.at;
+    let about = row.about.cloned();
     let onclick = move |_| {
         bus.send.emit(Command::Time(TimeCommand::Go { branch: None, at }));
         if let Some(key) = about.clone() {
@@ -164,10 +167,13 @@ fn filter_menu(chosen: Filter, bus: &Bus) -> Html {
 
     let act = bus.act.clone();
     let onchoose = Callback::from(move |value: String| {
-        if let Some((filter, _)) = Filter::CHOICES.iter().find(|it| value_of(it.0) == value) {
+        if let Some((filter, _)) =
+            Filter::CHOICES.iter().find(|(filter, _)| value_of(*filter) == value)
+        {
             act.emit(Action::Filter(*filter));
         }
     });
+
     html! {
         <>
             <span class="note quiet">{ t!("web-events-filter-note") }</span>
@@ -207,7 +213,7 @@ mod tests {
             (3, "ready", POD, false),
         ] {
             let line = LogLine { at, text: text.into(), about: Some(about.into()), warning };
-            Rc::make_mut(&mut page.run.time.track).note(&line);
+            Rc::make_mut(&mut page.run.time.track).add_event(&line);
         }
 
         let log = Log::of(&page);

@@ -5,20 +5,21 @@ use protocol::{
     Cause, Command, FollowCommand, Help, Inspection, StatusIcon, TimeCommand, Value, Verdict, View,
     Written,
 };
-use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use super::facts::{self, link};
 use crate::kit::display::minutes;
+use crate::kit::object_key::name_of;
 use crate::page::{Action, Bus, DiagramAreaAction};
-use crate::platform::dom;
+use crate::platform::dom::scroll_to_first;
 use crate::platform::focus::{DETAILS, focus};
 use crate::widgets::follow::Follow;
 
 /// Renders the explanation and what to do next, without the sentences that `written` shows above it.
 pub fn cause_and_repair(inspection: &Inspection, written: Option<&Written>, bus: &Bus) -> Html {
     let answer = &inspection.answer;
-    let is_new = |text: &str| !text.is_empty() && !written.is_some_and(|it| it.says(text));
+    let is_new =
+        |text: &str| !text.is_empty() && !written.is_some_and(|written| written.says(text));
 
     html! {
         <>
@@ -79,7 +80,8 @@ pub fn cause_links(inspection: &Inspection, bus: &Bus) -> Html {
         return Html::default();
     }
 
-    let (asking_bus, key) = (bus.clone(), inspection.key.clone());
+    let asking_bus = bus.clone();
+    let key = inspection.key.clone();
     let onclick = move |_| asking_bus.who(&key, &Value::Field(String::new()));
     html! {
         <>
@@ -151,11 +153,7 @@ pub fn written(written: &Written, bus: &Bus) -> Html {
 
 /// Scrolls to the start of [`written`], which appears above what the user is looking at.
 pub fn reveal_written() {
-    if let Some(heading) = dom::found(".details .written > .lead") {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        heading.scroll_into_view_with_scroll_into_view_options(&options);
-    }
+    scroll_to_first(".details .written > .lead");
 }
 
 /// Renders a chain of causes. Each timestamp is a link to that time.
@@ -184,18 +182,17 @@ fn verdict_row(verdict: &Verdict, bus: &Bus) -> Html {
 }
 
 fn cause_row(cause: &Cause, bus: &Bus) -> Html {
-    let name = cause.about.as_deref().and_then(|key| key.rsplit('/').next());
+    // The first mention of the object's name becomes a link to it.
+    let name = cause.about.as_deref().map(name_of);
     let text = match name.and_then(|name| Some((name, cause.text.split_once(name)?))) {
         Some((name, (before, after))) => {
             html! { <>{ before }{ link(name, cause.about.as_ref(), bus) }{ after }</> }
         }
         None => html! { &cause.text },
     };
-    let go = {
-        let (send, at) = (bus.send.clone(), cause.at);
-        let command = Command::Time(TimeCommand::Go { branch: None, at });
-        Callback::from(move |_: MouseEvent| send.emit(command.clone()))
-    };
+
+    let at = cause.at;
+    let go = bus.send.reform(move |_| Command::Time(TimeCommand::Go { branch: None, at }));
     html! {
         <>
             <button type="button" class="link when" title={t!("web-details-go-to-time")} onclick={go}>{ minutes(cause.at) }</button>

@@ -3,6 +3,7 @@
 use protocol::{Fact, Inspection, Key, Value, object_of};
 use yew::prelude::*;
 
+use crate::kit::object_key::name_of;
 use crate::kit::roving_tabindex::move_focus;
 use crate::page::{Action, Bus};
 use crate::platform::focus::{DETAILS, focus};
@@ -47,7 +48,7 @@ pub fn inputs(inspection: &Inspection, bus: &Bus) -> Html {
             <>
                 <dt>
                     if !is_own {
-                        { holder.rsplit('/').next().unwrap_or_default() }{ ": " }
+                        { name_of(holder) }{ ": " }
                     }
                     { &fact.name }
                 </dt>

@@ -59,6 +59,9 @@ impl Heading {
             Action::Details(DetailsAction::Close)
         });
 
+        // "Pod web" reads as one phrase, but a place of several words needs a dot before the title.
+        let needs_separator = place.contains(' ');
+
         html! {
             <div class="details-heading">
                 <Symbol mark={state.mark} />
@@ -71,7 +74,7 @@ impl Heading {
                         if !state.note.is_empty() {
                             <span class="state-note">{ state.note }</span>
                         }
-                        <div class={classes!(place.contains(' ').then_some("located"))}>
+                        <div class={classes!(needs_separator.then_some("located"))}>
                             <span>{ place }</span>{ " " }<h2>{ title }</h2>
                         </div>
                     }

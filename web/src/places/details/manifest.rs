@@ -33,18 +33,18 @@ pub fn ManifestSection(props: &ManifestSectionProps) -> Html {
             last_known(inspection, &bus)
         }
         (_, Some(state)) if state.is_open => {
-            html! { <DetachedManifest {state} selected={inspection.map(|it| it.key.clone())} /> }
+            html! { <DetachedManifest {state} selected={inspection.map(|inspection| inspection.key.clone())} /> }
         }
         _ => return Html::default(),
     };
-    let managed_fields = inspection.map(|it| it.managed.as_str()).filter(|it| !it.is_empty());
+    let managed_fields = inspection.map_or("", |inspection| &inspection.managed);
 
     html! {
         <div class="manifest-section">
             { Section::Manifest.heading(Html::default()) }
             { lines }
-            if let Some(text) = managed_fields {
-                <details class="manifest-end"><summary class="more">{ "managedFields" }</summary><pre class="said">{ text }</pre></details>
+            if !managed_fields.is_empty() {
+                <details class="manifest-end"><summary class="more">{ "managedFields" }</summary><pre class="said">{ managed_fields }</pre></details>
             }
         </div>
     }

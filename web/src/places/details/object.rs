@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::sections::Section;
 use super::{actions, assumptions, explanation, facts};
+use crate::kit::object_key::resource_of;
 use crate::page::{Action, Bus, DiagramAreaAction, LayoutAction, Tab};
 use crate::widgets::buttons;
 use crate::widgets::program_output::program_output;
@@ -30,7 +31,8 @@ pub struct ObjectStatusProps {
 #[component]
 pub fn ObjectStatus(props: &ObjectStatusProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let (inspection, written) = (&*props.inspection, props.written.as_deref());
+    let inspection = &*props.inspection;
+    let written = props.written.as_deref();
     let explains = !bus.diagnosis.is_off();
 
     // The Logs section has what a Pod's read-only command would print.
@@ -72,7 +74,7 @@ pub fn ObjectStatus(props: &ObjectStatusProps) -> Html {
 /// Renders the links to the sections below, and to the other places that are about the object.
 fn links(props: &ObjectStatusProps, bus: &Bus) -> Html {
     let inspection = &props.inspection;
-    let kind = inspection.key.split('/').next().unwrap_or_default();
+    let kind = resource_of(&inspection.key);
     let requests = Action::Layout(LayoutAction::Reveal(Tab::Browser));
     let diagram = Action::DiagramArea(DiagramAreaAction::OpenDiagram);
 

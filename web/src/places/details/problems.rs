@@ -6,9 +6,10 @@ use yew::prelude::*;
 
 use super::assumptions;
 use super::heading::Heading;
+use crate::kit::display::SECOND;
 use crate::kit::status_icon::Symbol;
 use crate::page::{Action, Bus, DetailsAction, Diagnosis, DiagramAreaAction, LayoutAction, Tab};
-use crate::platform::focus::{DETAILS, focus};
+use crate::platform::focus::{DETAILS, EDITOR, focus};
 
 /// Returns the heading, which counts the problems or says that there are none.
 pub fn heading(list: &ProblemList, diagnosis: Diagnosis) -> Heading {
@@ -77,7 +78,7 @@ fn entry(problem: &ClusterProblem, now_s: u64, bus: &Bus) -> Html {
             <div class="title">
                 <h3>{ open_link("", &problem.title, explained, bus) }</h3>
                 { open_link("object", &problem.object, key, bus) }
-                <span class="note quiet">{ age(now_s.saturating_sub(problem.since / 1_000_000)) }</span>
+                <span class="note quiet">{ age(now_s.saturating_sub(problem.since / SECOND)) }</span>
             </div>
             <p>{ &problem.cause }</p>
             { impacts(&problem.impacts, problem.more_impacts, bus) }
@@ -94,14 +95,15 @@ fn next_steps(problem: &ClusterProblem, bus: &Bus) -> Html {
         html! { <button type="button" class="link" aria-label={name} {onclick}>{ label }</button> }
     };
 
-    let (send, key) = (bus.send.clone(), problem.key.clone());
+    let send = bus.send.clone();
+    let key = problem.key.clone();
     let edit = bus.act.reform(move |_| {
         send.emit(Command::Files(FileCommand::OpenProblem(key.clone())));
-        focus(".editor .rich");
+        focus(EDITOR);
         Action::Layout(LayoutAction::Reveal(Tab::Files))
     });
     let show =
-        Action::DiagramArea(DiagramAreaAction::ShowObject(problem.view, problem.key.clone()));
+        Action::DiagramArea(DiagramAreaAction::Open(problem.view, Some(problem.key.clone())));
 
     html! {
         <div class="section-links">

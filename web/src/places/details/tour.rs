@@ -8,6 +8,7 @@ use protocol::{
 };
 use yew::prelude::*;
 
+use crate::kit::display::SECOND;
 use crate::operations::lessons;
 use crate::page::{Action, Bus, DetailsAction, Page, TOUR_SETTING, TOUR_TASKS, TourState};
 use crate::platform::storage;
@@ -15,9 +16,12 @@ use crate::widgets::follow;
 use crate::widgets::prose::command;
 
 /// New Pods are ready within about 3 seconds, which this stretches to 12.
-const SLOW: Clock = Clock::SpeedFor(Speed::Times(0.25), 3_000_000);
+const SLOW: Clock = Clock::SpeedFor(Speed::Times(0.25), 3 * SECOND);
 /// A lost node's Pods are replaced after 6 minutes, which this shortens to about 23 seconds.
-const FAST: Clock = Clock::SpeedFor(Speed::Times(16.0), 370_000_000);
+const FAST: Clock = Clock::SpeedFor(Speed::Times(16.0), 370 * SECOND);
+
+/// The Deployment grows by this many replicas, from at least as many.
+const ADDED_REPLICAS: usize = 3;
 
 /// A task, with the objects that it acts on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,15 +47,18 @@ fn task(done: u8, board: &Board) -> Option<Task> {
         let pods = board.items().filter(|pod| pod.state.mark == StatusIcon::Ready);
         pods.filter_map(|pod| Some((pod, deployment(pod)?)))
     };
+
     // Prefer any other Pod to one that generates traffic.
     let first = ready().min_by_key(|(pod, name)| (*name == "client", pod.parent.clone()));
+
     Some(match (done, first) {
         (TOUR_TASKS.., _) => return None,
         (0, Some((pod, _))) => {
             Task::Delete(format!("kubectl delete pod {} --wait=false", pod.name))
         }
         (1, Some((_, name))) => {
-            let replicas = ready().filter(|(_, other)| *other == name).count().max(3) + 3;
+            let replicas = ready().filter(|(_, other)| *other == name).count().max(ADDED_REPLICAS)
+                + ADDED_REPLICAS;
             Task::Scale(format!("kubectl scale deployment {name} --replicas={replicas}"))
         }
         (2, Some((pod, _))) => Task::PowerOff(pod.parent.clone()?),
@@ -61,9 +68,14 @@ fn task(done: u8, board: &Board) -> Option<Task> {
 
 /// Returns the Deployment of a Pod in the default namespace, going by the Pod's generated name.
 fn deployment(pod: &Item) -> Option<&str> {
-    let mut parts = pod.name.rsplitn(3, '-');
-    let is_generated = parts.next()?.len() == 5 && (8..=10).contains(&parts.next()?.len());
-    parts.next().filter(|_| is_generated && pod.kind == Kind::Pod && pod.namespace == "default")
+    if pod.kind != Kind::Pod || pod.namespace != "default" {
+        return None;
+    }
+
+    // Such a name ends with the hash of the Pod template and a random suffix.
+    let (replica_set, suffix) = pod.name.rsplit_once('-')?;
+    let (deployment, hash) = replica_set.rsplit_once('-')?;
+    (suffix.len() == 5 && (8..=10).contains(&hash.len())).then_some(deployment)
 }
 
 /// Properties of [`Tour`].
@@ -95,9 +107,10 @@ pub fn Tour(props: &TourProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let TourState { done, is_active, .. } = props.progress;
     let perform = {
-        let (bus, props) = (bus.clone(), props.clone());
-        Callback::from(move |_: MouseEvent| perform(&props, &bus))
+        let props = props.clone();
+        bus.callback(move |bus, _: MouseEvent| perform(&props, bus))
     };
+
     let button = |label: String| {
         html! { <button type="button" class="button primary" onclick={&perform}>{ label }</button> }
     };
@@ -113,6 +126,7 @@ pub fn Tour(props: &TourProps) -> Html {
         }
         Task::Learn => (TOUR_TASKS, t!("guide-learn"), button(t!("guide-open-lessons").into())),
     };
+
     let is_busy = is_active && props.is_following;
     let watch = match done {
         _ if !is_active => "",
@@ -121,6 +135,7 @@ pub fn Tour(props: &TourProps) -> Html {
         2 => t!("guide-scaled"),
         _ => t!("guide-powered-off"),
     };
+
     html! {
         <div class="tour">
             <p class="tour-watch" role="status">{ watch }</p>

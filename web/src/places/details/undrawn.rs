@@ -2,6 +2,8 @@
 
 use protocol::{ClusterProblem, Item, Kind, Model, State, View};
 
+use crate::kit::object_key::resource_of;
+
 /// The start of the key of anything that isn't an API object.
 const INTERNAL_PREFIX: &str = "part/";
 
@@ -25,6 +27,7 @@ pub fn component(key: &str, problems: &[ClusterProblem]) -> Option<Item> {
         word: problem.title.clone(),
         note: String::new(),
     });
+
     let label = path.replace('/', ", ");
     Some(Item {
         key: key.into(),
@@ -52,7 +55,7 @@ pub fn component(key: &str, problems: &[ClusterProblem]) -> Option<Item> {
 
 /// Returns the kind that an object's key starts with, or an empty string for an internal key.
 pub fn kind_word(key: &str) -> &str {
-    if key.starts_with(INTERNAL_PREFIX) { "" } else { key.split('/').next().unwrap_or_default() }
+    if key.starts_with(INTERNAL_PREFIX) { "" } else { resource_of(key) }
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ mod empty;
 mod export;
 mod handles;
 mod highlight;
+mod keyboard;
 mod links;
 mod map;
 mod map_guide;
@@ -24,22 +25,15 @@ mod zoom;
 
 use std::rc::Rc;
 
-use diagram::diagrams::{TOP, application};
-use diagram::{BATCH_FROM, Board, Emphasis, LinkTarget, Scene, Size, whole};
+use diagram::diagrams::TOP;
+use diagram::{BATCH_FROM, Board, Emphasis, Size, whole};
 use i18n::t;
-use protocol::{FollowCommand, GridOptions, Key, Stop, View};
+use protocol::{GridOptions, Key, Stop, View};
 use yew::prelude::*;
 
-use crate::operations::speed;
-use crate::page::{
-    Action, Bus, Column, DiagramAreaAction, Dialog, DialogAction, LayoutAction, ManifestPlace,
-    PresentAction, Screen, ShownManifest, Tab, diagram_for_digit,
-};
+use crate::page::{Action, Bus, Column, DiagramAreaAction, ManifestPlace, ShownManifest};
 use crate::platform::deferred;
-use crate::platform::dom::{press, px, use_size};
-use crate::platform::focus::{self, focus};
-use crate::platform::keys::{Direction, Shortcut, shortcut_for};
-use crate::widgets::follow;
+use crate::platform::dom::{px, use_size};
 use crate::widgets::manifest::{self, DrawnDiagram};
 use animation::Animations;
 pub use draw::Drawing;
@@ -47,7 +41,8 @@ use draw::SvgDefs;
 use emphasis::use_emphasis;
 use handles::Handles;
 use highlight::HopHighlight;
-use map::use_map;
+use keyboard::on_key;
+use map::{Map, use_map};
 use on_demand::use_on_demand;
 use options::Options;
 use playback::use_playback;
@@ -55,10 +50,7 @@ use scale::{LastScale, Scaled};
 use spotlight::Spotlight;
 use summary::Summary;
 use table::Table;
-use zoom::{Zoom, use_zoom};
-
-/// The maximum automatic scale of the Application map.
-const ZOOM_MAX: f64 = 1.75;
+use zoom::use_zoom;
 
 /// Properties of [`Canvas`].
 #[derive(Clone, PartialEq, Properties)]
@@ -125,9 +117,11 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let as_table = use_state(|| false);
     let size = use_size(frame.clone(), *as_table);
     let manifest = props.manifest.as_ref().filter(|manifest| manifest.is_open);
-    let has_manifest_pane = manifest.is_some_and(|it| it.place == ManifestPlace::BesideDiagram);
+    let has_manifest_pane =
+        manifest.is_some_and(|manifest| manifest.place == ManifestPlace::BesideDiagram);
     let pane = if has_manifest_pane { None } else { props.pane };
     let layout_size = pane.unwrap_or(*size);
+
     let map = use_map(frame.clone());
     let is_map = props.view == View::Application;
     let system_choice = use_state(|| None);
@@ -135,55 +129,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         && system_choice.unwrap_or_else(|| emphasis::names_system_object(props));
     let toggle_system =
         use_callback(shows_system, move |(), shows| system_choice.set(Some(!shows)));
-    let half = props.half.map(|_| props.is_brief);
-    let board =
-        use_memo((props.board.clone(), half, shows_system), |(board, half, shows_system)| {
-            let mut board = board.clone();
-            if *shows_system {
-                Rc::make_mut(&mut board).shows_system = true;
-            }
-            if let Some(is_brief) = *half {
-                let board = Rc::make_mut(&mut board);
-                board.is_half = true;
-                board.is_brief = is_brief;
-            }
-            board
-        });
-    let last_scale = use_mut_ref(LastScale::default);
-    let drawn = use_memo(
-        (
-            is_map.then(|| (map.request(), props.selected.clone())),
-            props.view,
-            (*board).clone(),
-            layout_size,
-            props.presenting,
-            props.whole && !(props.is_scene && pane.is_some() && props.emphasis.is_some()),
-            pane.is_some() || props.is_scene && props.presenting && !props.whole,
-            (bus.language.clone(), bus.loaded_modules),
-        ),
-        |(_, view, board, size, presenting, is_whole, is_stage, _)| {
-            if is_map {
-                let (scene, scale) = deferred::APPLICATION
-                    .run(|| map.draw(props, *size))
-                    .unwrap_or((Rc::default(), 1.0));
-                return Scaled { scene, scale, slides: map.slides() };
-            }
 
-            let is_stage = *is_stage;
-            let scaled = last_scale.borrow_mut().draw(*view, board, *size, *presenting, is_stage);
-            // An audience can't scroll. But a crowded diagram would become too small to read.
-            let is_shown_whole = *is_whole || *presenting && !is_stage && board.len() < BATCH_FROM;
-            let must_shrink = is_shown_whole && !scaled.scene.fits(*size, scaled.scale);
-            let shrink = || whole(*view, board, *size);
-            match must_shrink.then(|| deferred::SCENE.run(shrink)).flatten() {
-                Some((scene, scale)) => Scaled { scene: Rc::new(scene), scale, slides: false },
-                None => scaled,
-            }
-        },
-    );
-    let larger = use_zoom(frame.clone(), props.view);
+    let board = use_variant(props, shows_system);
+    let drawn = use_layout(props, &board, &map, layout_size, pane.is_some(), &bus);
+    let user_zoom = use_zoom(frame.clone(), props.view);
     let pane_scale = pane.map_or(1.0, |pane| (size.w / pane.w).min(size.h / pane.h));
-    let zoom = drawn.scale * pane_scale * larger.times;
+    let zoom = drawn.scale * pane_scale * user_zoom.times;
+
     let emphasis = if emphasis::is_preview(&props.board) { None } else { props.emphasis.clone() };
     let scene = use_emphasis(
         drawn.scene.clone(),
@@ -193,42 +145,53 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         pane_scale,
         frame.clone(),
     );
-    let playback = use_playback(scene.decision, emphasis.as_ref().and_then(|it| it.stage.decision));
+    let playback = use_playback(
+        scene.decision,
+        emphasis.as_ref().and_then(|emphasis| emphasis.stage.decision),
+    );
     let on_demand = use_on_demand(frame.clone(), scene.clone(), props.selected.clone());
-    let high = (scene.h - TOP).max(0.0);
+
+    let height = (scene.h - TOP).max(0.0);
     let overflows = !scene.fits(*size, zoom);
     // A scene scrolls to what it talks about by itself.
-    let excess_h = if props.is_scene || *as_table { 0.0 } else { high * zoom - size.h };
+    let excess_h = if props.is_scene || *as_table { 0.0 } else { height * zoom - size.h };
     let (has_more, onscroll) = more_below::use_more_below(frame.clone(), excess_h);
     map::use_retry(&map, is_map);
+
     let fit = {
-        let (larger, map, scale) = (larger.clone(), map.clone(), drawn.scale * pane_scale);
-        let content = Size { w: scene.w * scale, h: high * scale };
+        let user_zoom = user_zoom.clone();
+        let map = map.clone();
+        let scale = drawn.scale * pane_scale;
+        let content = Size { w: scene.w * scale, h: height * scale };
         Callback::from(move |_: MouseEvent| {
             map.rearrange();
-            larger.fit(content);
+            user_zoom.fit(content);
         })
     };
+
     // In an embedded figure, the wheel scrolls the host page.
-    let onwheel = (!props.whole).then(|| larger.wheel());
-    let select = {
-        let bus = bus.clone();
-        Callback::from(move |key: Key| {
-            bus.act.emit(Action::DiagramArea(if is_map && map::is_tray(&key) {
-                DiagramAreaAction::Focus(View::Application, key)
-            } else {
-                DiagramAreaAction::Click(key)
-            }))
+    let onwheel = (!props.whole).then(|| user_zoom.wheel());
+    let onpointermove = if overflows { user_zoom.pan() } else { None };
+    let select = bus.act.reform(move |key: Key| {
+        if is_map && map::is_tray(&key) {
+            Action::DiagramArea(DiagramAreaAction::Focus(View::Application, key))
+        } else {
+            Action::DiagramArea(DiagramAreaAction::Click(key))
+        }
+    });
+
+    let onkeydown = {
+        let scene = scene.clone();
+        let props = props.clone();
+        let user_zoom = user_zoom.clone();
+        bus.callback(move |bus, event: KeyboardEvent| {
+            on_key(&event, bus, &scene, &props, &user_zoom)
         })
     };
-    let onkeydown = {
-        let (bus, scene, props) = (bus.clone(), scene.clone(), props.clone());
-        let larger = larger.clone();
-        Callback::from(move |event: KeyboardEvent| on_key(&event, &bus, &scene, &props, &larger))
-    };
+
     // A component's items are the stages of a decision, so counting them wouldn't describe it.
     let alternative = use_memo(
-        (scene.clone(), (*board).clone(), props.view, bus.language.clone()),
+        (scene.clone(), board.clone(), props.view, bus.language.clone()),
         |(scene, board, view, _)| {
             if view.is_inside() {
                 return Default::default();
@@ -239,6 +202,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
         },
     );
     let (counts, left_out) = &*alternative;
+
     let row = props.view.row();
     let title = row.title.text();
     let diagnosis = props.board.answer.text.as_str();
@@ -247,8 +211,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let has_stage_card = props.emphasis.as_ref().is_some_and(|it| it.stage.card.is_some());
     let example =
         if props.waiting.is_none() { props.board.answer.example.as_deref() } else { None };
-    let (w, h) = (px(scene.w * zoom), px(high * zoom));
-    let view_box = AttrValue::from(format!("0 {TOP} {} {high}", scene.w));
+
+    let (w, h) = (px(scene.w * zoom), px(height * zoom));
+    let view_box = AttrValue::from(format!("0 {TOP} {} {height}", scene.w));
+
     // The second of two diagrams uses the symbols of the first.
     let is_second = props.half == Some(1);
     let (label, summary_id) = if is_second {
@@ -256,6 +222,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     } else {
         (t!("web-diagram"), "stage-summary")
     };
+
     let ratio = pane.map(|pane| format!("--pane-ratio: {}", pane.w / pane.h));
     html! {
         <section class={classes!("stage", has_manifest_pane.then_some("has-manifest"), pane.map(|_| "has-pane"))} style={ratio} aria-label={label}>
@@ -273,7 +240,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                             { empty::offer(props.view, example, &bus) }
                         }
                         <Options view={props.view} board={props.board.clone()} scene={scene.clone()} as_table={as_table.clone()}
-                            grid_options={props.grid_options} expanded={props.expanded} level={is_map.then(|| map.level.clone())} zoom={larger.clone()} {fit} />
+                            grid_options={props.grid_options} expanded={props.expanded} level={is_map.then(|| map.level.clone())} zoom={user_zoom.clone()} {fit} />
                     }
                 </Summary>
             }
@@ -284,10 +251,10 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 }) }
             }
             if *as_table {
-                { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| (*board).clone())} left_out={left_out.clone()} {title} sentence={sentence.to_owned()} selected={props.selected.clone()} {select} /> }) }
+                { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| board.clone())} left_out={left_out.clone()} {title} sentence={sentence.to_owned()} selected={props.selected.clone()} {select} /> }) }
             } else {
                 <div class={classes!("canvas", overflows.then_some("larger"), has_more.then_some("has-more"))} ref={&frame} tabindex="0"
-                    role="application" {onkeydown} {onwheel} {onscroll} onpointermove={larger.pan().filter(|_| overflows)}
+                    role="application" {onkeydown} {onwheel} {onscroll} {onpointermove}
                     onpointerover={on_demand.onpointerover} onpointerleave={on_demand.onpointerleave}
                     onfocusin={on_demand.onfocusin} onfocusout={on_demand.onfocusout}
                     aria-label={t!("web-canvas-label", title, question = row.asks.text())}
@@ -303,7 +270,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         drawn.slides.then_some("slides"), playback.class())} style={playback.style()}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
-                            run={bus.run.clone()} closer={(!props.whole).then(|| bus.act.reform(|()| Action::DiagramArea(DiagramAreaAction::OpenDiagram)))} />
+                            run={bus.run.clone()} open={(!props.whole).then(|| bus.act.reform(|()| Action::DiagramArea(DiagramAreaAction::OpenDiagram)))} />
                     </svg>
                     // The highlight has its own layer, so that the diagram isn't repainted.
                     if props.stop.is_some() {
@@ -326,103 +293,66 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     }
 }
 
-fn on_key(event: &KeyboardEvent, bus: &Bus, scene: &Scene, props: &CanvasProps, zoom: &Zoom) {
-    let Some(key) = shortcut_for(event) else { return };
-    if let Some(target) = link_for(key, props) {
-        event.prevent_default();
-        return deferred::SCENE.run(|| links::follow(&target, bus)).unwrap_or_default();
-    }
+/// Returns the board with the options that this canvas adds to it.
+#[hook]
+fn use_variant(props: &CanvasProps, shows_system: bool) -> Rc<Board> {
+    let is_half = props.half.is_some();
+    let is_brief = is_half && props.is_brief;
 
-    // Leave Escape to the global handler, which returns to the bookmark or exits Present mode.
-    if matches!(key, Shortcut::Close) && (props.presenting || props.selected.is_none()) {
-        return;
-    }
-    event.prevent_default();
-    let selected = props.selected.as_deref();
-    let to = match key {
-        Shortcut::Go(to) => {
-            let (dx, dy) = match to {
-                Direction::Left => (-1.0, 0.0),
-                Direction::Right => (1.0, 0.0),
-                Direction::Up => (0.0, -1.0),
-                Direction::Down => (0.0, 1.0),
-            };
-            if let Some(cell) =
-                scene.cells.as_ref().and_then(|cells| cells.neighbour(selected, dx, dy))
-            {
-                return bus.act.emit(Action::Select(Some(cell.key.into())));
-            }
-            match props.view {
-                View::Application => application::neighbor(scene, selected, dx, dy),
-                _ => scene.neighbour(selected, dx, dy),
-            }
+    let board = use_memo((props.board.clone(), shows_system, is_half, is_brief), |(board, ..)| {
+        let mut board = board.clone();
+        if shows_system {
+            Rc::make_mut(&mut board).shows_system = true;
         }
-        Shortcut::Owner => selected
-            .and_then(|key| props.board.item(key))
-            .and_then(|item| item.parent.as_deref())
-            .and_then(|key| scene.figure(key)),
-        Shortcut::Child => scene.figures().find(|figure| {
-            let parent = figure.item.as_ref().and_then(|item| item.parent.as_deref());
-            selected.is_some() && parent == selected
-        }),
-        Shortcut::Close => return bus.act.emit(Action::Select(None)),
-        Shortcut::Inspect => {
-            if let Some(key) = selected.filter(|key| View::opening(key).is_some()) {
-                return bus.act.emit(Action::DiagramArea(DiagramAreaAction::Click(key.into())));
-            }
-            if selected.is_some() {
-                bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Details)));
-            }
-            return focus(focus::DETAILS);
+        if is_half {
+            let board = Rc::make_mut(&mut board);
+            board.is_half = true;
+            board.is_brief = is_brief;
         }
-        Shortcut::Break => return focus("#faults > summary"),
-        Shortcut::OpenDiagram
-            if props.view == View::Application && selected.is_some_and(map::is_tray) =>
-        {
-            return bus.act.emit(Action::DiagramArea(DiagramAreaAction::Focus(
-                props.view,
-                selected.unwrap_or_default().into(),
-            )));
-        }
-        Shortcut::OpenDiagram => {
-            return bus.act.emit(Action::DiagramArea(DiagramAreaAction::OpenDiagram));
-        }
-        Shortcut::Zoom(by) => return zoom.step(by),
-        Shortcut::ObjectTree => return focus("[role=treeitem][tabindex='0']"),
-        Shortcut::Trace => {
-            bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Browser)));
-            return focus(".browser-address input");
-        }
-        Shortcut::Follow if props.stop.is_some() => return press("#next-hop"),
-        Shortcut::Follow => return follow::ask(bus, FollowCommand::Change(None)),
-        Shortcut::Present => return bus.act.emit(Action::Screen(Screen::Present)),
-        Shortcut::Name => return bus.act.emit(Action::Present(PresentAction::Bookmark)),
-        Shortcut::Help => return bus.act.emit(Action::Dialog(DialogAction::Open(Dialog::Help))),
-        Shortcut::Diagram(digit) => {
-            if let Some(view) = diagram_for_digit(digit, props.view) {
-                bus.act.emit(Action::DiagramArea(DiagramAreaAction::Show(view)));
-            }
-            return;
-        }
-        Shortcut::Time(playback) => {
-            return bus.send.emit(playback.command(props.playing));
-        }
-        Shortcut::Speed(by) => return speed::nudge_speed(props.speed, by, &bus.send),
-    };
-    if let Some(key) = to.and_then(|figure| figure.key()) {
-        bus.act.emit(Action::Select(Some(key.to_owned())));
-    }
+        board
+    });
+    (*board).clone()
 }
 
-/// Returns the link that a key follows in a component's diagram, while nothing in it is selected.
-fn link_for(key: Shortcut, props: &CanvasProps) -> Option<LinkTarget> {
-    if !props.view.is_inside() || props.selected.is_some() || props.stop.is_some() {
-        return None;
-    }
-    match key {
-        Shortcut::Go(Direction::Left) => Some(LinkTarget::Previous),
-        Shortcut::Go(Direction::Right) => Some(LinkTarget::Next),
-        Shortcut::Close => Some(LinkTarget::Diagram(View::Cluster, None)),
-        _ => None,
-    }
+/// Lays the diagram out again whenever anything that it depends on has changed. `has_pane` says that
+/// `size` is that of a still.
+#[hook]
+fn use_layout(
+    props: &CanvasProps,
+    board: &Rc<Board>,
+    map: &Map,
+    size: Size,
+    has_pane: bool,
+    bus: &Bus,
+) -> Rc<Scaled> {
+    let CanvasProps { view, presenting, .. } = *props;
+    let is_map = view == View::Application;
+    let is_whole = props.whole && !(props.is_scene && has_pane && props.emphasis.is_some());
+    let is_stage = has_pane || (props.is_scene && presenting && !props.whole);
+
+    let last_scale = use_mut_ref(LastScale::default);
+    let map_inputs = is_map.then(|| (map.request(), props.selected.clone()));
+    // A layout has translated text, and is empty until its module has loaded.
+    let code = (bus.language.clone(), bus.loaded_modules);
+    let inputs = (map_inputs, view, board.clone(), size, presenting, is_whole, is_stage, code);
+
+    use_memo(inputs, |_| {
+        if is_map {
+            let drawn = deferred::APPLICATION.run(|| map.draw(props, size));
+            let (scene, scale) = drawn.unwrap_or((Rc::default(), 1.0));
+            return Scaled { scene, scale, slides: map.slides() };
+        }
+
+        let scaled = last_scale.borrow_mut().draw(view, board, size, presenting, is_stage);
+
+        // An audience can't scroll. But a crowded diagram would become too small to read.
+        let is_shown_whole = is_whole || (presenting && !is_stage && board.len() < BATCH_FROM);
+        if is_shown_whole
+            && !scaled.scene.fits(size, scaled.scale)
+            && let Some((scene, scale)) = deferred::SCENE.run(|| whole(view, board, size))
+        {
+            return Scaled { scene: Rc::new(scene), scale, slides: false };
+        }
+        scaled
+    })
 }

@@ -5,7 +5,7 @@ mod pair;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Compared, Differs, Key, TimeCommand};
+use protocol::{Command, Compared, Differs, Key, TimeCommand};
 use yew::prelude::*;
 
 use crate::kit::display::moment;
@@ -29,7 +29,7 @@ fn side(page: &Page, index: usize) -> SideContent {
     SideContent {
         is_own,
         label,
-        title: page.names()[index].clone(),
+        title: page.branch_names()[index].clone(),
         controls,
         ..SideContent::default()
     }
@@ -50,14 +50,11 @@ pub struct DifferencesProps {
 pub fn Differences(props: &DifferencesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let Compared { parted, first, differs, count, requests, .. } = &*props.compared;
-    let go = |at: u64| {
-        let send = bus.send.clone();
-        let command = protocol::Command::Time(TimeCommand::Go { branch: None, at });
-        Callback::from(move |_: MouseEvent| send.emit(command.clone()))
-    };
+
+    let go = |at| bus.send.reform(move |_| Command::Time(TimeCommand::Go { branch: None, at }));
     let select = |key: &Key| {
-        let (act, key) = (bus.act.clone(), key.clone());
-        Callback::from(move |_: MouseEvent| act.emit(Action::Select(Some(key.clone()))))
+        let key = key.clone();
+        bus.act.reform(move |_| Action::Select(Some(key.clone())))
     };
     let row = |difference: &Differs| {
         html! {
@@ -69,6 +66,7 @@ pub fn Differences(props: &DifferencesProps) -> Html {
             </tr>
         }
     };
+
     html! {
         <div class="scroll differs" tabindex="0" role="region" aria-label={t!("web-differences")}>
             <table>

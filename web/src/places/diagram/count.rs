@@ -12,26 +12,34 @@ const TIME_UNITS: [&str; 4] = ["d", "h", "min", "s"];
 pub fn counted(event: &Event) -> Option<(Key, String)> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let figure = target.closest(".stage .figure[data-key]").ok()??;
-    let is_text = matches!(&*target.tag_name(), "text" | "tspan");
-    let text = canonical_count(&target.text_content().filter(|_| is_text)?)?;
+    if !matches!(&*target.tag_name(), "text" | "tspan") {
+        return None;
+    }
+
+    let text = canonical_count(&target.text_content()?)?;
     Some((figure.get_attribute("data-key")?, text))
 }
 
 /// Rewrites the count in `text` ("2 von 3", "2/3") as "2 of 3", the form that the worker expects in
 /// any language. Returns `None` if `text` has no count.
 fn canonical_count(text: &str) -> Option<String> {
-    let is_number = |word: &str| word.trim_end_matches([',', '.']).parse::<u32>().is_ok();
     let text = text.replace('/', " of ");
     let mut words: Vec<&str> = text.split_whitespace().collect();
-    let is_count = |w: &[&str]| {
-        is_number(w[0])
-            && w[1].chars().all(char::is_alphabetic)
-            && !TIME_UNITS.contains(&w[1])
-            && is_number(w[2])
-    };
+
     let start = words.windows(3).position(is_count)?;
     words[start + 1] = "of";
     Some(words.join(" "))
+}
+
+/// Returns whether the words are two numbers with a word such as "of" between them.
+fn is_count(words: &[&str]) -> bool {
+    let [part, between, whole] = words else { return false };
+    let is_number = |word: &str| word.trim_end_matches([',', '.']).parse::<u32>().is_ok();
+
+    is_number(part)
+        && between.chars().all(char::is_alphabetic)
+        && !TIME_UNITS.contains(between)
+        && is_number(whole)
 }
 
 #[cfg(test)]

@@ -67,6 +67,7 @@ pub(super) fn bus_of_side(bus: &Bus, index: usize, is_own: bool) -> Bus {
             line
         })
     };
+
     let send = bus.send.clone();
     let send = Callback::from(move |command| match command {
         // A slider's preview would appear on the other side.

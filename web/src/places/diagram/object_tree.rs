@@ -8,6 +8,8 @@ use diagram::Board;
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use protocol::{Item, Key, Kind};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::kit::display::status;
@@ -40,7 +42,7 @@ struct TreeRow {
     item: Rc<Item>,
     level: u32,
     /// The number of child rows.
-    inside: usize,
+    child_count: usize,
     /// Whether the child rows are shown.
     expanded: bool,
 }
@@ -53,42 +55,41 @@ pub fn ObjectTree(props: &ObjectTreeProps) -> Html {
         props.board.clone(),
         if props.open { THROTTLE_MS } else { HIDDEN_THROTTLE_MS },
     );
+
+    // A large tree expands only one node: the chosen one, or else that of the selection.
     let expanded = use_state(|| None::<Key>);
     let only_node = (board.len() > THROTTLE_FROM).then(|| {
         let selected = props.selected.as_deref().and_then(|key| board.item(key));
         expanded.as_ref().cloned().or_else(|| selected?.parent.clone()).unwrap_or_default()
     });
     let rows = use_memo((board, only_node), |(board, only_node)| rows(board, only_node.as_deref()));
+
     let tree = use_node_ref();
-    let at = {
-        let selected = props.selected.as_deref();
-        rows.iter().position(|row| Some(row.item.key.as_str()) == selected).unwrap_or(0)
-    };
+    let selected = props.selected.as_ref();
+    let cursor = rows.iter().position(|row| Some(&row.item.key) == selected).unwrap_or(0);
     let onkeydown = {
-        let (bus, rows, tree) = (bus.clone(), rows.clone(), tree.clone());
+        let rows = rows.clone();
+        let tree = tree.clone();
         let expanded = expanded.setter();
-        Callback::from(move |event: KeyboardEvent| {
-            if let Some(row) = rows.get(at).filter(|row| row.inside > 0 && !row.expanded)
+        bus.callback(move |bus, event: KeyboardEvent| {
+            if let Some(row) = rows.get(cursor).filter(|row| row.child_count > 0 && !row.expanded)
                 && event.key() == "ArrowRight"
             {
                 event.prevent_default();
                 expanded.set(Some(row.item.key.clone()));
                 return;
             }
-            let Some(to) = step(&rows, at, &event.key()) else { return };
+
+            let Some(to) = step(&rows, cursor, &event.key()) else { return };
             event.prevent_default();
             bus.act.emit(Action::Select(Some(rows[to].item.key.clone())));
-            let all = tree.cast::<web_sys::Element>();
-            let row =
-                all.and_then(|t| t.query_selector(&format!("[data-row='{to}']")).ok().flatten());
-            if let Some(row) =
-                row.and_then(|r| wasm_bindgen::JsCast::dyn_into::<web_sys::HtmlElement>(r).ok())
-            {
+            if let Some(row) = row_element(&tree, to) {
                 // Focusing a row can't fail.
                 let _ = row.focus();
             }
         })
     };
+
     let shown = rows.len().min(ROWS_MAX);
     let close = bus.act.reform(|_: MouseEvent| Action::Layout(LayoutAction::ObjectTree(false)));
     html! {
@@ -100,8 +101,8 @@ pub fn ObjectTree(props: &ObjectTreeProps) -> Html {
                 </div>
             }
             <div class="tree" role="tree" aria-label={t!("web-tree-label")} ref={tree} {onkeydown}>
-                { for rows[..shown].iter().enumerate().map(|(i, row)| html! {
-                    <Line key={row.item.key.clone()} row={row.clone()} index={i} at={i == at}
+                { for rows[..shown].iter().enumerate().map(|(index, row)| html! {
+                    <Line key={row.item.key.clone()} row={row.clone()} {index} is_tab_stop={index == cursor}
                         selected={props.selected.as_deref() == Some(row.item.key.as_str())} />
                 }) }
             </div>
@@ -112,20 +113,27 @@ pub fn ObjectTree(props: &ObjectTreeProps) -> Html {
     }
 }
 
-/// Returns `board` unchanged if it's small, and otherwise a snapshot that updates every `pause`
+fn row_element(tree: &NodeRef, index: usize) -> Option<HtmlElement> {
+    let selector = format!("[data-row='{index}']");
+    tree.cast::<Element>()?.query_selector(&selector).ok()??.dyn_into().ok()
+}
+
+/// Returns `board` unchanged if it's small, and otherwise a snapshot that updates every `pause_ms`
 /// milliseconds.
 #[hook]
-fn use_throttled(board: Rc<Board>, pause: u32) -> Rc<Board> {
+fn use_throttled(board: Rc<Board>, pause_ms: u32) -> Rc<Board> {
     let shown = use_state(|| board.clone());
     let newest = use_mut_ref(|| board.clone());
     let timer = use_mut_ref(|| None::<Timeout>);
     *newest.borrow_mut() = board.clone();
+
     if board.len() <= THROTTLE_FROM {
         return board;
     }
     if timer.borrow().is_none() && *shown != board {
-        let (shown, slot) = (shown.setter(), timer.clone());
-        *timer.borrow_mut() = Some(Timeout::new(pause, move || {
+        let shown = shown.setter();
+        let slot = timer.clone();
+        *timer.borrow_mut() = Some(Timeout::new(pause_ms, move || {
             slot.borrow_mut().take();
             shown.set(newest.borrow().clone());
         }));
@@ -137,7 +145,7 @@ fn use_throttled(board: Rc<Board>, pause: u32) -> Rc<Board> {
 struct LineProps {
     row: TreeRow,
     index: usize,
-    at: bool,
+    is_tab_stop: bool,
     selected: bool,
 }
 
@@ -146,49 +154,58 @@ struct LineProps {
 fn Line(props: &LineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let item = props.row.item.clone();
-    let onclick = {
-        let key = item.key.clone();
-        Callback::from(move |_: MouseEvent| bus.act.emit(Action::Select(Some(key.clone()))))
-    };
-    let words = status(&item.state);
+    let key = item.key.clone();
+    let onclick = bus.act.reform(move |_: MouseEvent| Action::Select(Some(key.clone())));
+    let status_text = status(&item.state);
+
     html! {
         <div role="treeitem" class={classes!("row", format!("level-{}", props.row.level))}
-            tabindex={if props.at { "0" } else { "-1" }} aria-level={props.row.level.to_string()}
+            tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-level={props.row.level.to_string()}
             aria-selected={props.selected.to_string()} aria-label={name(&item)} {onclick}
-            aria-expanded={(props.row.inside > 0).then(|| props.row.expanded.to_string())}
+            aria-expanded={(props.row.child_count > 0).then(|| props.row.expanded.to_string())}
             data-row={props.index.to_string()} data-key={item.key.clone()}>
             <Symbol mark={item.state.mark} />
             <span class="what" data-text={item.label.clone()}></span>
-            <span class="quiet" data-text={words}></span>
+            <span class="quiet" data-text={status_text}></span>
         </div>
     }
 }
 
 /// Returns a row's accessible name: `pod default/web-1, Running`.
 fn name(item: &Item) -> String {
-    let words = status(&item.state);
-    if words.is_empty() { item.spoken.clone() } else { format!("{}, {words}", item.spoken) }
+    let status_text = status(&item.state);
+    if status_text.is_empty() {
+        item.spoken.clone()
+    } else {
+        format!("{}, {status_text}", item.spoken)
+    }
 }
 
 /// Flattens the tree into rows: nodes with their Pods, unscheduled Pods, then the control plane. If
 /// `only_node` is set, only that node is expanded.
 fn rows(board: &Board, only_node: Option<&str>) -> Vec<TreeRow> {
-    let mut out = Vec::new();
-    let row =
-        |item: &Rc<Item>, level| TreeRow { item: item.clone(), level, inside: 0, expanded: false };
+    let mut rows = Vec::new();
+    let row = |item: &Rc<Item>, level| TreeRow {
+        item: item.clone(),
+        level,
+        child_count: 0,
+        expanded: false,
+    };
+
     for kind in [Kind::Node, Kind::Waiting] {
         for seat in board.children(None, kind) {
             let key = seat.item.key.as_str();
-            let inner = [Kind::Pod, Kind::More, Kind::Kubelet, Kind::KubeProxy];
-            let inner = || inner.into_iter().flat_map(|kind| board.children(Some(key), kind));
+            let children = [Kind::Pod, Kind::More, Kind::Kubelet, Kind::KubeProxy];
+            let children = || children.into_iter().flat_map(|kind| board.children(Some(key), kind));
             let expanded = only_node.is_none_or(|node_key| node_key == key);
-            out.push(TreeRow { inside: inner().count(), expanded, ..row(&seat.item, 1) });
+            rows.push(TreeRow { child_count: children().count(), expanded, ..row(&seat.item, 1) });
             if expanded {
-                out.extend(inner().map(|seat| row(&seat.item, 2)));
+                rows.extend(children().map(|seat| row(&seat.item, 2)));
             }
         }
     }
-    let plane = [
+
+    let control_plane = [
         Kind::ApiServer,
         Kind::Etcd,
         Kind::ControllerManager,
@@ -197,23 +214,25 @@ fn rows(board: &Board, only_node: Option<&str>) -> Vec<TreeRow> {
         Kind::Provider,
         Kind::Client,
     ];
-    for kind in plane {
-        out.extend(board.children(None, kind).map(|seat| row(&seat.item, 1)));
+    for kind in control_plane {
+        rows.extend(board.children(None, kind).map(|seat| row(&seat.item, 1)));
     }
-    out
+    rows
 }
 
-/// Returns the row that a key press moves to from row `at`.
-fn step(rows: &[TreeRow], at: usize, key: &str) -> Option<usize> {
-    let row = rows.get(at)?;
+/// Returns the row that a key press moves to from row `cursor`.
+fn step(rows: &[TreeRow], cursor: usize, key: &str) -> Option<usize> {
+    let row = rows.get(cursor)?;
     let to = match key {
-        "ArrowDown" => at + 1,
-        "ArrowUp" => at.checked_sub(1)?,
+        "ArrowDown" => cursor + 1,
+        "ArrowUp" => cursor.checked_sub(1)?,
         "Home" => 0,
         "End" => rows.len() - 1,
-        "ArrowRight" if row.inside > 0 && row.expanded => at + 1,
-        "ArrowLeft" if row.level > 1 => rows[..at].iter().rposition(|r| r.level < row.level)?,
-        "Enter" | " " => at,
+        "ArrowRight" if row.child_count > 0 && row.expanded => cursor + 1,
+        "ArrowLeft" if row.level > 1 => {
+            rows[..cursor].iter().rposition(|other| other.level < row.level)?
+        }
+        "Enter" | " " => cursor,
         _ => return None,
     };
     (to < rows.len()).then_some(to)
@@ -256,7 +275,7 @@ mod tests {
     #[test]
     fn collapsed_node_keeps_its_child_count() {
         let rows = sample(Some(""));
-        assert_eq!((rows.len(), rows[0].inside, rows[0].expanded), (2, 1, false));
+        assert_eq!((rows.len(), rows[0].child_count, rows[0].expanded), (2, 1, false));
         assert_eq!(step(&rows, 0, "ArrowRight"), None);
     }
 

@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::{Choice, Key, StatusIcon, View};
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::kit::icon::icon;
@@ -15,8 +14,9 @@ use crate::kit::select::Select;
 use crate::kit::status_icon::Symbol;
 use crate::page::{Action, Bus, Destination, DiagramAreaAction, Page};
 use crate::platform::deferred;
-use crate::platform::dom::found;
+use crate::platform::dom::{found, matches_media};
 use crate::platform::focus::focus;
+use crate::platform::menus::track_open;
 use crate::platform::window_events::use_window_event;
 use gallery::gallery;
 
@@ -99,12 +99,7 @@ pub struct PickerProps {
 pub fn Picker(props: &PickerProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let is_open = use_state_eq(|| false);
-    let ontoggle = {
-        let is_open = is_open.setter();
-        Callback::from(move |event: Event| {
-            is_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
-        })
-    };
+    let ontoggle = track_open(&is_open);
 
     let current = props.navigation.current;
     let subject = props.subject.as_deref();
@@ -148,8 +143,7 @@ pub fn Rail(navigation: &Navigation) -> Html {
 }
 
 fn has_room_for_rail() -> bool {
-    let query = web_sys::window().and_then(|window| window.match_media(RAIL_MEDIA_QUERY).ok()?);
-    query.is_some_and(|query| query.matches())
+    matches_media(RAIL_MEDIA_QUERY)
 }
 
 /// Opens the picker at its list of objects. Returns whether the page shows a picker.

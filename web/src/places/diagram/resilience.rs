@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::gate::{self, Cleared, clipboard};
 use crate::kit::icon::{self, icon};
 use crate::page::{Action, Bus, DiagramAreaAction};
-use crate::platform::dom::{self, found};
+use crate::platform::dom::{find_all, found};
 use crate::platform::focus::focus;
 use crate::runs::location::url;
 
@@ -30,52 +30,64 @@ pub fn Resilience(props: &ResilienceProps) -> Html {
     use_effect_with(bus.language.clone(), move |_| {
         send.emit(Command::Resilience(ResilienceCommand::default()));
     });
+
     // Replacing a part removes the focused button, so focus the one that takes its place.
     let focused = found(".resilience [id]:focus").map(|element| element.id());
     use_effect(move || {
-        let id = if found(".resilience :focus").is_none() { focused } else { None };
-        // Focusing fails only for an element that can't have the focus.
-        let _ = id.and_then(|id| found(&format!("#{id}"))).map(|button| button.focus());
+        if found(".resilience :focus").is_none()
+            && let Some(button) = focused.and_then(|id| found(&format!("#{id}")))
+        {
+            // Focusing fails only for an element that can't have the focus.
+            let _ = button.focus();
+        }
     });
+
     let close = bus.act.reform(|_: MouseEvent| {
         focus(".tab-bar .tab.open");
         Action::DiagramArea(DiagramAreaAction::Resources(None))
     });
     let onclick = Callback::from(move |event: MouseEvent| {
-        press(&bus, &event);
+        let target = event.target_dyn_into::<Element>();
+        if let Some(button) = target.and_then(|target| target.closest("button").ok()?) {
+            press(&button, &bus);
+        }
     });
-    let part = |at: usize| {
-        Html::from_html_unchecked(props.parts.get(at).cloned().unwrap_or_default().into())
-    };
+
+    let [header, progress, results, details] = std::array::from_fn(|index| {
+        Html::from_html_unchecked(props.parts.get(index).cloned().unwrap_or_default().into())
+    });
     html! {
         <section class="stage resilience" aria-label={t!("web-resilience")} {onclick}>
             <button type="button" class="button outlined close-resilience" onclick={close}>{ icon(icon::CLOSE) }{ t!("web-close") }</button>
-            { part(0) }{ part(1) }
-            <div class="panes">{ part(2) }{ part(3) }</div>
+            { header }{ progress }
+            <div class="panes">{ results }{ details }</div>
         </section>
     }
 }
 
-fn press(bus: &Bus, event: &MouseEvent) -> Option<()> {
-    let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
-    let action = button.get_attribute("value")?;
-    if let Some(text) = button.get_attribute("data-copy") {
-        clipboard::copy(&Cleared::on_screen(text));
-        return Some(());
-    }
-    if let Some(link) = button.get_attribute("data-link") {
-        if action == "replay" {
-            bus.send.emit(Command::Boot { start: Start::Share(link) });
-        } else {
-            gate::pass(&bus.send, Export::Link(link), |fragment| {
-                clipboard::copy(&url(&fragment));
-            });
+/// Does what the attributes of one of the worker's buttons say.
+fn press(button: &Element, bus: &Bus) {
+    let Some(action) = button.get_attribute("value") else { return };
+
+    match (button.get_attribute("data-copy"), button.get_attribute("data-link")) {
+        (Some(text), _) => {
+            clipboard::copy(&Cleared::on_screen(text));
         }
-        return Some(());
+        (None, Some(link)) if action == "replay" => {
+            bus.send.emit(Command::Boot { start: Start::Share(link) });
+        }
+        (None, Some(link)) => gate::pass(&bus.send, Export::Link(link), |fragment| {
+            clipboard::copy(&url(&fragment));
+        }),
+        (None, None) => {
+            bus.send.emit(Command::Resilience(ResilienceCommand { action, fields: form_fields() }));
+        }
     }
-    let inputs = dom::document()?.query_selector_all(".resilience input").ok()?;
-    let field = |at| inputs.get(at).map(JsCast::unchecked_into::<HtmlInputElement>);
-    let fields = (0..inputs.length()).filter_map(field).map(|input| (input.name(), input.value()));
-    bus.send.emit(Command::Resilience(ResilienceCommand { action, fields: fields.collect() }));
-    Some(())
+}
+
+/// Returns the name and the value of each of the view's fields.
+fn form_fields() -> Vec<(String, String)> {
+    let inputs =
+        find_all(".resilience input").into_iter().map(JsCast::unchecked_into::<HtmlInputElement>);
+    inputs.map(|input| (input.name(), input.value())).collect()
 }

@@ -42,9 +42,12 @@ pub fn open(bus: &Bus, action: Action) {
 #[component]
 pub fn Resources(props: &ResourcesProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let (wide, timer) = (use_state(|| false), use_mut_ref(|| None));
-    let (selector, filter) = (use_node_ref(), use_node_ref());
+    let wide = use_state(|| false);
+    let timer = use_mut_ref(|| None);
+    let selector = use_node_ref();
+    let filter = use_node_ref();
     let ResourcesProps { listing, table, selected } = props;
+
     let change = |edit: fn(&mut Listing, String)| {
         let listing = listing.clone();
         bus.act.reform(move |value| {
@@ -54,23 +57,23 @@ pub fn Resources(props: &ResourcesProps) -> Html {
         })
     };
     let oninput = {
-        let (act, fields) = (bus.act.clone(), [selector.clone(), filter.clone()]);
+        let act = bus.act.clone();
+        let fields = [selector.clone(), filter.clone()];
         Callback::from(move |_: InputEvent| {
-            let value =
-                |field: &NodeRef| field.cast::<HtmlInputElement>().map(|input| input.value());
-            let [selector, filter] =
-                fields.each_ref().map(|field| value(field).unwrap_or_default());
-            let (act, action) = (
-                act.clone(),
-                Action::DiagramArea(DiagramAreaAction::FilterResources { selector, filter }),
-            );
-            timer.replace(Some(Timeout::new(DEBOUNCE_MS, move || act.emit(action))));
+            let [selector, filter] = fields.each_ref().map(text_of);
+            let action = DiagramAreaAction::FilterResources { selector, filter };
+
+            let act = act.clone();
+            let apply = move || act.emit(Action::DiagramArea(action));
+            timer.replace(Some(Timeout::new(DEBOUNCE_MS, apply)));
         })
     };
+
     let choose_kind = change(|listing, kind| listing.kind = kind);
     let has_kind = table.kinds.iter().any(|(kind, _)| *kind == listing.kind);
     let kind_button = |(at, (kind, count)): (usize, &(String, u32))| {
-        let (is_open, name) = (*kind == listing.kind, kind.clone());
+        let is_open = *kind == listing.kind;
+        let name = kind.clone();
         let tabindex = if is_open || (at == 0 && !has_kind) { "0" } else { "-1" };
         html! {
             <li key={kind.as_str()}>
@@ -79,21 +82,13 @@ pub fn Resources(props: &ResourcesProps) -> Html {
             </li>
         }
     };
-    let mut options =
-        vec![(AttrValue::default(), AttrValue::from(t!("web-resources-all-namespaces")))];
-    let unlisted =
-        Some(&listing.namespace).filter(|is| !is.is_empty() && !table.namespaces.contains(is));
-    options.extend(
-        table
-            .namespaces
-            .iter()
-            .chain(unlisted)
-            .map(|name| (name.clone().into(), name.clone().into())),
-    );
+
+    let options = namespace_options(&table.namespaces, &listing.namespace);
     let toggle = {
         let wide = wide.clone();
         Callback::from(move |_| wide.set(!*wide))
     };
+
     html! {
         <section class="stage resources" aria-label={t!("web-resources")}>
             <div class="filters">
@@ -113,4 +108,19 @@ pub fn Resources(props: &ResourcesProps) -> Html {
             <Grid listing={listing.clone()} wide={*wide} table={table.clone()} selected={selected.clone()} />
         </section>
     }
+}
+
+fn text_of(field: &NodeRef) -> String {
+    field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default()
+}
+
+/// Returns the options of the namespace menu. The chosen one stays, even once it has been deleted.
+fn namespace_options(namespaces: &[String], chosen: &String) -> Vec<(AttrValue, AttrValue)> {
+    let is_unlisted = !chosen.is_empty() && !namespaces.contains(chosen);
+
+    let mut options = vec![(AttrValue::default(), t!("web-resources-all-namespaces").into())];
+    for name in namespaces.iter().chain(is_unlisted.then_some(chosen)) {
+        options.push((name.clone().into(), name.clone().into()));
+    }
+    options
 }

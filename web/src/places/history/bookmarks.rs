@@ -11,14 +11,14 @@ use crate::kit::display::minutes;
 use crate::kit::field::Field;
 use crate::page::{Action, Bus, Notice, PresentAction, Screen, Track};
 use crate::runs::location;
-use crate::runs::presentation::{self, Presentation};
+use crate::runs::presentation::{self, Bookmark, Presentation};
 
 /// Goes to the bookmark with index `at`, or to the present for `None`.
 pub fn go(bus: &Bus, presentation: &Presentation, at: Option<usize>) {
-    let named = at.and_then(|at| presentation.bookmarks.get(at));
-    let command = named.map_or(TimeCommand::Now, |named| TimeCommand::Go {
-        branch: Some(named.branch),
-        at: named.at,
+    let bookmark = at.and_then(|at| presentation.bookmarks.get(at));
+    let command = bookmark.map_or(TimeCommand::Now, |bookmark| TimeCommand::Go {
+        branch: Some(bookmark.branch),
+        at: bookmark.at,
     });
     bus.send.emit(Command::Time(command));
     bus.act.emit(Action::Present(PresentAction::Visit(at)));
@@ -32,26 +32,26 @@ pub fn on_add(bus: &Bus) -> Callback<MouseEvent> {
 /// Renders each bookmark with its buttons.
 pub fn list(presentation: &Rc<Presentation>, bus: &Bus) -> Html {
     let row = |at: usize| {
-        let named = &presentation.bookmarks[at];
+        let bookmark = &presentation.bookmarks[at];
         let typed = {
-            let (bus, presentation) = (bus.clone(), presentation.clone());
-            Callback::from(move |name: String| {
+            let presentation = presentation.clone();
+            bus.callback(move |bus, name: String| {
                 let mut presentation = (*presentation).clone();
                 presentation.bookmarks[at].name = name;
                 bus.act.emit(Action::Present(PresentAction::Presentation(presentation)));
             })
         };
         let show = {
-            let (bus, presentation) = (bus.clone(), presentation.clone());
-            Callback::from(move |_: MouseEvent| go(&bus, &presentation, Some(at)))
+            let presentation = presentation.clone();
+            bus.callback(move |bus, _: MouseEvent| go(bus, &presentation, Some(at)))
         };
         let mut without = Presentation { at: None, ..(**presentation).clone() };
         without.bookmarks.remove(at);
         let remove = Action::Present(PresentAction::Presentation(without));
         html! {
-            <li key={format!("{} {}", named.branch, named.at)}>
-                <Field value={named.name.clone()} {typed} maxlength="80" label={t!("web-bookmark-name", time = minutes(named.at))} />
-                <span class="quiet">{ minutes(named.at) }</span>
+            <li key={format!("{} {}", bookmark.branch, bookmark.at)}>
+                <Field value={bookmark.name.clone()} {typed} maxlength="80" label={t!("web-bookmark-name", time = minutes(bookmark.at))} />
+                <span class="quiet">{ minutes(bookmark.at) }</span>
                 <button type="button" class="button" onclick={show}>{ t!("web-bookmark-show") }</button>
                 <button type="button" class="button" onclick={bus.act.reform(move |_| remove.clone())}>{ t!("web-bookmark-remove") }</button>
             </li>
@@ -79,18 +79,15 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
     let BookmarksMenuProps { presentation, track, .. } = props;
     let copy = use_link_copying(props, &bus);
     let record = {
-        let (bus, presentation) = (bus.clone(), presentation.clone());
-        Callback::from(move |_: MouseEvent| {
-            go(&bus, &presentation, None);
+        let presentation = presentation.clone();
+        bus.callback(move |bus, _: MouseEvent| {
+            go(bus, &presentation, None);
             bus.act.emit(Action::Screen(Screen::Play));
             bus.send.emit(Command::Files(FileCommand::RecordScene(presentation.bookmarks.clone())));
         })
     };
-    let left_out = presentation
-        .bookmarks
-        .iter()
-        .filter(|it| !track.is_on(track.runs, it.branch, it.at))
-        .count();
+    let left_out =
+        presentation.bookmarks.iter().filter(|bookmark| !is_in_link(bookmark, track)).count();
 
     html! {
         <details class="menu branches" id="moments">
@@ -122,28 +119,35 @@ pub fn BookmarksMenu(props: &BookmarksMenuProps) -> Html {
 #[hook]
 fn use_link_copying(props: &BookmarksMenuProps, bus: &Bus) -> Callback<MouseEvent> {
     let is_waiting = use_mut_ref(|| false);
+
     {
-        let (props, bus, is_waiting) = (props.clone(), bus.clone(), is_waiting.clone());
+        let props = props.clone();
+        let bus = bus.clone();
+        let is_waiting = is_waiting.clone();
         use_effect_with(props.link.clone(), move |link| {
             if let Some(link) = link
                 && is_waiting.take()
             {
-                let track = &props.track;
                 let bookmarks =
-                    props.presentation.write(|it| track.is_on(track.runs, it.branch, it.at));
+                    props.presentation.write(|bookmark| is_in_link(bookmark, &props.track));
                 copy_link(link, bookmarks, &bus);
             }
         });
     }
 
-    let (bus, presentation) = (bus.clone(), props.presentation.clone());
-    Callback::from(move |_| {
+    let presentation = props.presentation.clone();
+    bus.callback(move |bus, _| {
         is_waiting.replace(true);
         // A link ends at the displayed time, and later bookmarks need the whole run.
-        go(&bus, &presentation, None);
+        go(bus, &presentation, None);
         bus.act.emit(Action::Present(PresentAction::ForgetLink));
         bus.send.emit(Command::Share { from_start: false });
     })
+}
+
+/// Returns whether a bookmark is in the history of the running branch, which is all that a link has.
+fn is_in_link(bookmark: &Bookmark, track: &Track) -> bool {
+    track.is_on(track.running_branch, bookmark.branch, bookmark.at)
 }
 
 fn copy_link(fragment: &str, bookmarks: String, bus: &Bus) {

@@ -9,12 +9,11 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use protocol::{Command, Found};
-use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use crate::kit::status_icon::Symbol;
 use crate::page::{Action, Bus, DiagramAreaAction, Screen};
-use crate::platform::dom;
+use crate::platform::dom::{input_value, scroll_to_first};
 pub use commands::offers_tour;
 pub use results::Scope;
 use results::SearchResult;
@@ -36,95 +35,101 @@ pub struct FindProps {
 #[component]
 pub fn Find(props: &FindProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let (text, at, entered) = (use_state(String::new), use_state(|| 0_usize), use_state(|| false));
+    let text = use_state(String::new);
+    let active = use_state(|| 0_usize);
+    let has_entered = use_state(|| false);
+
     let send = bus.send.clone();
     use_effect_with((*text).clone(), move |text| {
         let text = text.clone();
         let timer = Timeout::new(DEBOUNCE_MS, move || send.emit(Command::Find(text)));
         move || drop(timer)
     });
+
     let found = props.found.as_deref();
     let results = props.scope.search(found.unwrap_or(&Found::default()));
     let is_covered = props.scope.is_covered;
-    let go = Callback::from(move |target: Target| {
+    let open = Callback::from(move |target: Target| {
         if is_covered && target.is_in_workspace() {
             bus.act.emit(Action::Screen(Screen::Play));
         }
         target.open(&bus);
     });
-    use_effect_with(*at, |_| reveal_active_result());
+    use_effect_with(*active, |_| scroll_to_first("#hits [aria-selected=true]"));
 
     // Enter can arrive before the results for the last keystroke, so wait for them.
     let is_answered = found.is_some_and(|found| found.text == *text);
-    let due = *entered && is_answered;
-    let (chosen, take) = (results.get(*at).map(|result| result.target.clone()), go.clone());
-    use_effect_with(due, move |due| {
-        if *due && let Some(target) = chosen {
-            take.emit(target);
+    let is_due = *has_entered && is_answered;
+    let chosen = results.get(*active).map(|result| result.target.clone());
+    let open_chosen = open.clone();
+    use_effect_with(is_due, move |is_due| {
+        if *is_due && let Some(target) = chosen {
+            open_chosen.emit(target);
         }
     });
+
     let oninput = {
-        let (text, at, entered) = (text.setter(), at.setter(), entered.setter());
+        let text = text.setter();
+        let active = active.setter();
+        let has_entered = has_entered.setter();
         Callback::from(move |event: InputEvent| {
-            text.set(event.target_unchecked_into::<HtmlInputElement>().value());
-            at.set(0);
-            entered.set(false);
+            text.set(input_value(&event));
+            active.set(0);
+            has_entered.set(false);
         })
     };
+
     let onkeydown = {
-        let (at, count) = (at.clone(), results.len().max(1));
+        let active = active.clone();
+        let count = results.len().max(1);
         Callback::from(move |event: KeyboardEvent| {
             match event.key().as_str() {
-                "ArrowDown" => at.set((*at + 1) % count),
-                "ArrowUp" => at.set((*at + count - 1) % count),
-                "Enter" => entered.set(true),
+                "ArrowDown" => active.set((*active + 1) % count),
+                "ArrowUp" => active.set((*active + count - 1) % count),
+                "Enter" => has_entered.set(true),
                 _ => return,
             }
             event.prevent_default();
         })
     };
+
     let list_all = |listing: &protocol::Listing| {
         let action = Action::DiagramArea(DiagramAreaAction::Resources(Some(listing.clone())));
-        go.reform(move |_| Target::Action(action.clone()))
+        open.reform(move |_| Target::Action(action.clone()))
     };
-    let any = !results.is_empty();
+    let has_results = !results.is_empty();
+    let truncated = found.filter(|found| found.more > 0 && !found.text.trim().is_empty());
+
     html! {
         <div class="find">
             <input type="text" role="combobox" aria-label={t!("web-find-label")} aria-controls="hits"
-                aria-expanded={any.to_string()} aria-activedescendant={any.then(|| format!("hit-{}", *at))}
+                aria-expanded={has_results.to_string()} aria-activedescendant={has_results.then(|| format!("hit-{}", *active))}
                 placeholder="web, node-2, svc, app=web, pending" autocomplete="off" autocapitalize="off"
                 spellcheck="false" maxlength="300" {oninput} {onkeydown} />
-            <ul id="hits" role="listbox" aria-label={t!("web-find-results")} aria-busy={(!is_answered).to_string()} hidden={!any}>
-                { for results.into_iter().enumerate().map(|(i, SearchResult { mark, name, note, target })| html! {
-                    <li id={format!("hit-{i}")} role="option" aria-selected={(i == *at).to_string()}
-                        onclick={go.reform(move |_| target.clone())}>
+            <ul id="hits" role="listbox" aria-label={t!("web-find-results")} aria-busy={(!is_answered).to_string()} hidden={!has_results}>
+                { for results.into_iter().enumerate().map(|(index, SearchResult { mark, name, note, target })| html! {
+                    <li id={format!("hit-{index}")} role="option" aria-selected={(index == *active).to_string()}
+                        onclick={open.reform(move |_| target.clone())}>
                         <Symbol {mark} /><b translate="no">{ name }</b><span class="quiet">{ note }</span>
                     </li>
                 }) }
             </ul>
-            <p class="quiet" role="status">{ found.map(|found| status_text(found, any)).unwrap_or_default() }</p>
-            if let Some(listing) = found.filter(|found| found.more > 0 && !found.text.trim().is_empty()).map(|found| found.listing.clone()) {
-                <button type="button" class="link" onclick={list_all(&listing)}>{ t!("web-resources-from-find", kind = listing.kind) }</button>
+            <p class="quiet" role="status">{ found.map(|found| status_text(found, has_results)).unwrap_or_default() }</p>
+            if let Some(Found { listing, .. }) = truncated {
+                <button type="button" class="link" onclick={list_all(listing)}>{ t!("web-resources-from-find", kind = listing.kind) }</button>
             }
         </div>
     }
 }
 
-fn reveal_active_result() {
-    if let Some(result) = dom::found("#hits [aria-selected=true]") {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        result.scroll_into_view_with_scroll_into_view_options(&options);
-    }
-}
-
 /// Returns the status line below the results.
-fn status_text(found: &Found, any: bool) -> String {
-    match (found.text.trim().is_empty(), any, found.more) {
-        (true, _, 0) => t!("web-find-hint").into(),
-        (true, _, more) => t!("web-find-not-ready-more", more),
-        (false, false, _) => t!("web-find-none").into(),
-        (false, true, 0) => String::new(),
-        (false, true, more) => t!("web-find-more", more),
+fn status_text(found: &Found, has_results: bool) -> String {
+    let is_blank = found.text.trim().is_empty();
+    match found.more {
+        0 if is_blank => t!("web-find-hint").into(),
+        more if is_blank => t!("web-find-not-ready-more", more),
+        _ if !has_results => t!("web-find-none").into(),
+        0 => String::new(),
+        more => t!("web-find-more", more),
     }
 }

@@ -1,11 +1,11 @@
 //! The Help dialog, with the shortcuts, and the dialog that says what is simulated.
 
 use i18n::t;
-use js_sys::Reflect;
 use yew::prelude::*;
 
 use super::find::Target;
 use crate::page::{Action, Bus, Dialog, DialogAction};
+use crate::platform::js::{global, property};
 use crate::platform::keys::{self, HELP};
 use crate::widgets::guide_links;
 
@@ -30,10 +30,8 @@ pub fn Help(props: &HelpProps) -> Html {
             is_enabled.set(!*is_enabled);
         })
     };
-    let start_tour = {
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| Target::Tour.open(&bus))
-    };
+
+    let start_tour = bus.callback(move |bus, _: MouseEvent| Target::Tour.open(bus));
     let dialog_button = |label, dialog| {
         let onclick = bus.act.reform(move |_| Action::Dialog(DialogAction::Open(dialog)));
         html! { <button type="button" class="button outlined" {onclick}>{ label }</button> }
@@ -83,7 +81,7 @@ pub fn fidelity(version: &str) -> Html {
 
 /// Returns the URL of the license notices. The single HTML file has them inside.
 fn licenses_url() -> String {
-    let inside = Reflect::get(&js_sys::global(), &"orreryInside".into());
-    let url = inside.and_then(|inside| Reflect::get(&inside, &"licenses".into()));
-    url.ok().and_then(|url| url.as_string()).unwrap_or_else(|| "licenses.txt".into())
+    property(&global("orreryInside"), "licenses")
+        .as_string()
+        .unwrap_or_else(|| "licenses.txt".into())
 }

@@ -3,13 +3,14 @@
 use i18n::t;
 use protocol::Address;
 use wasm_bindgen::JsValue;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::operations::{backup, open_run};
 use crate::page::{Action, Bus, DialogAction, use_saving_state};
+use crate::platform::dom::input_value;
 use crate::platform::focus::focus;
 use crate::platform::js::property;
+use crate::platform::language;
 use crate::runs::saved_runs::{self, JsRecord, call};
 use crate::runs::saving_state::{SavingState, WriteStatus};
 use crate::runs::{location, run_address};
@@ -28,9 +29,11 @@ pub fn MyClusters(props: &MyClustersProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     // The ID of the run whose deletion waits for confirmation.
     let deleting = use_state(String::new);
+
     let mut runs = saved_runs::list(&run_address::key());
     runs.retain(|run| !props.only_drafts || run.text("key").starts_with(location::DRAFT));
     let open = saved_runs::current().map(|run| run.text("id"));
+
     let saving = use_saving_state();
     let introduction = if !saving.is_working() {
         t!("web-clusters-unavailable")
@@ -66,39 +69,57 @@ fn row(
 ) -> Html {
     let id = run.text("id");
     let is_deleting = **deleting == id;
+
+    // Every button but Delete also ends a pending confirmation.
     let button = |class: &'static str, label: &'static str, act: fn(&Bus, &str)| {
-        let (bus, id, deleting) = (bus.clone(), id.clone(), deleting.setter());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            act(&bus, &id);
-            deleting.set(if class == "plain" { id.clone() } else { String::new() });
+        let id = id.clone();
+        let deleting = deleting.setter();
+        let onclick = bus.callback(move |bus, _: MouseEvent| {
+            act(bus, &id);
+            deleting.set(String::new());
         });
         html! { <button type="button" class={classes!("button", class)} {onclick}>{ label }</button> }
     };
+
+    // Both rows have three children, so that the focus stays on the last button when they swap.
+    let [first, second, third] = if is_deleting {
+        let cancel = button("", t!("web-clusters-cancel"), |_, _| ());
+        [button("harm", t!("web-clusters-confirm"), delete), Html::default(), cancel]
+    } else {
+        let download = button("", t!("web-clusters-download"), backup::download_stored);
+        [button("soft", t!("web-clusters-open"), open), download, delete_button(&id, deleting)]
+    };
+
     let oninput = {
         let id = id.clone();
         Callback::from(move |event: InputEvent| {
-            let name = event.target_unchecked_into::<HtmlInputElement>().value();
+            let name = input_value(&event);
             call("rename", &[id.as_str().into(), name.into()]);
         })
     };
+
     let saved = match (status_text(saving, &id), run.number("savedAt")) {
         (Some(status), _) => status.into(),
         _ if is_open => t!("web-clusters-open-now").into(),
         (None, at) if at > 0.0 => local_time(at, &bus.language),
         _ => t!("web-clusters-earlier").into(),
     };
+
     html! {
         <li key={id.clone()} class={classes!(is_open.then_some("open"))}>
             <input type="text" maxlength="80" aria-label={t!("web-clusters-name")} value={run.text("name")} {oninput}
                 placeholder={default_name(run)} />
             <p class="note quiet">{ saved }<code>{ run.text("detail") }</code></p>
-            <p>
-                { if is_deleting { button("harm", t!("web-clusters-confirm"), delete) } else { button("soft", t!("web-clusters-open"), open) } }
-                { if is_deleting { Html::default() } else { button("", t!("web-clusters-download"), backup::download_stored) } }
-                { if is_deleting { button("", t!("web-clusters-cancel"), |_, _| ()) } else { button("plain", t!("web-clusters-delete"), |_, _| ()) } }
-            </p>
+            <p>{ first }{ second }{ third }</p>
         </li>
     }
+}
+
+/// Renders the button that asks for the confirmation of a deletion.
+fn delete_button(id: &str, deleting: &UseStateHandle<String>) -> Html {
+    let id = id.to_owned();
+    let deleting = deleting.setter();
+    html! { <button type="button" class="button plain" onclick={move |_| deleting.set(id.clone())}>{ t!("web-clusters-delete") }</button> }
 }
 
 /// Says why the run with this ID isn't saved. Returns `None` if it has no unsaved changes.
@@ -147,6 +168,7 @@ fn delete(_: &Bus, id: &str) {
 }
 
 fn local_time(unix_ms: f64, language: &str) -> String {
-    let language = if language.is_empty() { "en" } else { language };
-    js_sys::Date::new(&unix_ms.into()).to_locale_string(language, &JsValue::UNDEFINED).into()
+    js_sys::Date::new(&unix_ms.into())
+        .to_locale_string(language::tag(language), &JsValue::UNDEFINED)
+        .into()
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::kit::field::Field;
 use crate::page::{Action, Bus, DialogAction, use_saving_state};
+use crate::platform::js::property;
 
 /// Each add-on's name in scenario files, its label, and whether it's enabled by default.
 const ADDONS: [(&str, Message, bool); 5] = [
@@ -58,13 +59,11 @@ pub fn NewCluster() -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let saving = use_saving_state();
     let is_saved = !saving.is_unavailable && saving.status_of_open_run().is_none();
-    let start = {
-        let bus = bus.clone();
-        Callback::from(move |start: Start| {
-            bus.send.emit(Command::Boot { start });
-            bus.act.emit(Action::Dialog(DialogAction::Close));
-        })
-    };
+    let start = bus.callback(move |bus, start: Start| {
+        bus.send.emit(Command::Boot { start });
+        bus.act.emit(Action::Dialog(DialogAction::Close));
+    });
+
     let onsubmit = {
         let start = start.clone();
         Callback::from(move |event: SubmitEvent| {
@@ -74,7 +73,8 @@ pub fn NewCluster() -> Html {
             }
         })
     };
-    let sample = {
+
+    let start_sample = {
         let start = start.clone();
         Callback::from(move |event: MouseEvent| {
             let form = event.target_unchecked_into::<Element>().closest("form").ok().flatten();
@@ -84,6 +84,7 @@ pub fn NewCluster() -> Html {
             }
         })
     };
+
     let largest = start.reform(|_: MouseEvent| Start::Largest);
     let has_platform = use_state(|| false);
     let choose_platform = {
@@ -92,21 +93,7 @@ pub fn NewCluster() -> Html {
             has_platform.set(!value_of(&event.target_unchecked_into::<Element>()).is_empty());
         })
     };
-    let field = |name: &'static str,
-                 words: &'static str,
-                 value: &'static str,
-                 note: &'static str| {
-        html! {
-            <label>
-                <span>{ words }</span>
-                <Field {name} {value} size="8" within={BOUNDS.iter().find(|bound| bound.0 == name).map(|bound| bound.1)} />
-                <span class="quiet">{ note }</span>
-            </label>
-        }
-    };
-    let check = |name: &'static str, words: &'static str, checked: bool| {
-        html! { <label class="check"><input type="checkbox" {name} {checked} />{ words }</label> }
-    };
+
     html! {
         <>
             <p>{ if is_saved { t!("web-cluster-intro") } else { t!("web-cluster-intro-unsaved") } }</p>
@@ -139,15 +126,15 @@ pub fn NewCluster() -> Html {
                     </label>
                     <fieldset>
                         <legend>{ t!("web-cluster-addons") }</legend>
-                        { for ADDONS.iter().map(|(name, words, usual)| check(name, words.text(), *usual)) }
-                        { check("control-plane", t!("web-cluster-control-plane"), true) }
+                        { for ADDONS.iter().map(|(name, label, default)| checkbox(name, label.text(), *default)) }
+                        { checkbox("control-plane", t!("web-cluster-control-plane"), true) }
                     </fieldset>
                 }
                 { field("etcd", t!("web-cluster-etcd"), "1", t!("web-cluster-etcd-note")) }
                 { field("proxy-delay", t!("web-cluster-proxy-delay"), "", t!("web-cluster-proxy-delay-note")) }
                 { field("seed", t!("web-cluster-seed"), "1", t!("web-cluster-seed-note")) }
                 <p class="end">
-                    <button type="button" class="button" onclick={sample}>{ t!("web-cluster-start-sample") }</button>
+                    <button type="button" class="button" onclick={start_sample}>{ t!("web-cluster-start-sample") }</button>
                     <button type="submit" class="button primary">{ t!("web-cluster-start-empty") }</button>
                 </p>
             </form>
@@ -159,10 +146,25 @@ pub fn NewCluster() -> Html {
     }
 }
 
+/// Renders a labeled field with its initial value, and a note after it.
+fn field(name: &'static str, label: &str, value: &'static str, note: &str) -> Html {
+    let bounds = BOUNDS.iter().find(|(field, _)| *field == name).map(|(_, bounds)| *bounds);
+    html! {
+        <label>
+            <span>{ label }</span>
+            <Field {name} {value} size="8" {bounds} />
+            <span class="quiet">{ note }</span>
+        </label>
+    }
+}
+
+fn checkbox(name: &'static str, label: &str, checked: bool) -> Html {
+    html! { <label class="check"><input type="checkbox" {name} {checked} />{ label }</label> }
+}
+
 /// Returns the trimmed value of an `<input>` or `<select>`.
 fn value_of(field: &Element) -> String {
-    let value = js_sys::Reflect::get(field, &"value".into()).ok();
-    value.and_then(|value| value.as_string()).unwrap_or_default().trim().to_owned()
+    property(field, "value").as_string().unwrap_or_default().trim().to_owned()
 }
 
 fn read_form(form: &HtmlFormElement) -> ClusterForm {
@@ -190,39 +192,33 @@ fn read_form(form: &HtmlFormElement) -> ClusterForm {
 
 /// Builds a scenario file from the form's values. The scenario parser reports invalid ones.
 fn scenario_file(values: &ClusterForm) -> String {
-    let quoted = |text: &str| format!("'{}'", text.replace('\'', "''"));
-    let plain = |text: &str, usual: &str| {
-        let text = if text.is_empty() { usual } else { text };
-        // Leave numbers bare. Quote anything else, so that it stays a single YAML value.
-        if text.bytes().all(|byte| byte.is_ascii_digit()) { text.to_owned() } else { quoted(text) }
-    };
-    let zones: Vec<String> =
-        values.zones.split([',', ' ']).filter(|zone| !zone.is_empty()).map(quoted).collect();
     let mut file = format!(
         "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {{name: mine, title: My cluster}}\nseed: {}\ncluster:\n",
-        plain(&values.seed, "1"),
+        scalar(&values.seed, "1"),
     );
-    let is_single = matches!(&*values.etcd, "" | "1");
+
+    let has_single_etcd = matches!(&*values.etcd, "" | "1");
     if values.platform.is_empty() {
         file += &format!(
             "  nodes: {}\n  provider: {}\n  addons: [{}]\n",
-            plain(&values.nodes, "3"),
-            plain(&values.provider, "none"),
+            scalar(&values.nodes, "3"),
+            scalar(&values.provider, "none"),
             values.addons.join(", "),
         );
         // A cloud provider manages the control plane itself, and a single control plane node runs
         // only one etcd member.
-        if values.control_plane && values.provider == "none" && is_single {
+        if values.control_plane && values.provider == "none" && has_single_etcd {
             file += "  controlPlane: node\n";
         }
     } else {
         file += &format!("  platform: {}\n", quoted(&values.platform));
     }
+
     if !values.workers.is_empty() {
-        file += &format!("  nodes: {}\n", plain(&values.workers, "0"));
+        file += &format!("  nodes: {}\n", scalar(&values.workers, "0"));
     }
-    if !is_single {
-        file += &format!("  etcd: {}\n", plain(&values.etcd, "1"));
+    if !has_single_etcd {
+        file += &format!("  etcd: {}\n", scalar(&values.etcd, "1"));
     }
     for (name, value) in
         [("cpu", &values.cpu), ("memory", &values.memory), ("proxyDelay", &values.proxy_delay)]
@@ -231,10 +227,23 @@ fn scenario_file(values: &ClusterForm) -> String {
             file += &format!("  {name}: {}\n", quoted(value));
         }
     }
+
+    let zones: Vec<String> =
+        values.zones.split([',', ' ']).filter(|zone| !zone.is_empty()).map(quoted).collect();
     if !zones.is_empty() {
         file += &format!("  zones: [{}]\n", zones.join(", "));
     }
     file
+}
+
+/// Returns a field's text, or else its default, as one YAML value. Only a number stays bare.
+fn scalar(text: &str, default: &str) -> String {
+    let text = if text.is_empty() { default } else { text };
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.to_owned() } else { quoted(text) }
+}
+
+fn quoted(text: &str) -> String {
+    format!("'{}'", text.replace('\'', "''"))
 }
 
 #[cfg(test)]

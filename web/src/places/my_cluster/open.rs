@@ -21,13 +21,10 @@ pub struct OpenFormProps {
 pub fn OpenForm(props: &OpenFormProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let is_covered = props.is_covered;
-    let onfile = {
-        let bus = bus.clone();
-        Callback::from(move |file: File| {
-            uncover(is_covered, &bus);
-            import::open_file(&bus, &file);
-        })
-    };
+    let onfile = bus.callback(move |bus, file: File| {
+        uncover(is_covered, bus);
+        import::open_file(bus, &file);
+    });
     let onfolder = Callback::from(move |files: FileList| {
         uncover(is_covered, &bus);
         import::open_folder(&files);

@@ -88,6 +88,7 @@ pub fn EmbedCode(props: &EmbedCodeProps) -> Html {
     let gate = use_gate(&bus.send, preview);
     let content = content(props.view, gate.cleared.as_ref());
     let code = props.link.wrap(|link| embed_code(link, props.view, options, &content));
+
     html! {
         <div class="embed">
             <label for="embed-code">{ t!("web-share-embed-note") }</label>

@@ -47,18 +47,25 @@ pub fn Folds(props: &FoldsProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let FoldsProps { share, link, gate, .. } = props;
     let open = use_state_eq(|| None::<Fold>);
+
     // The options are kept here, because the embed code disappears while another link is created.
     let options = use_state(|| EmbedOptions::new(props.has_lesson));
 
     let set_open = open.setter();
-    use_effect_with((gate.needs_attention, props.is_too_long), move |needs| match needs {
-        (true, _) => set_open.set(Some(Fold::Contents)),
-        (false, true) => set_open.set(Some(Fold::File)),
-        (false, false) => {}
-    });
+    use_effect_with(
+        (gate.needs_attention, props.is_too_long),
+        move |&(needs_attention, is_too_long)| {
+            if needs_attention {
+                set_open.set(Some(Fold::Contents));
+            } else if is_too_long {
+                set_open.set(Some(Fold::File));
+            }
+        },
+    );
 
     let button = |fold: Fold, label: &'static str, is_available: bool| {
-        let (is_open, set_open) = (*open == Some(fold), open.setter());
+        let is_open = *open == Some(fold);
+        let set_open = open.setter();
         html! {
             <button type="button" class="button plain" aria-expanded={is_open.to_string()} disabled={!is_available}
                 onclick={move |_| set_open.set((!is_open).then_some(fold))}>
@@ -117,7 +124,8 @@ pub fn Folds(props: &FoldsProps) -> Html {
 }
 
 fn start_checkbox(share: &ShareState, bus: &Bus) -> Html {
-    let (bus, from_start) = (bus.clone(), share.from_start);
+    let bus = bus.clone();
+    let from_start = share.from_start;
     html! {
         <label class="check">
             <input type="checkbox" checked={from_start} onchange={move |_| open_share_dialog(&bus, !from_start)} />
@@ -128,7 +136,8 @@ fn start_checkbox(share: &ShareState, bus: &Bus) -> Html {
 
 /// Renders the button that saves the link's file, with what the user has decided in the dialog.
 fn file_section(file: Rc<str>, decisions: Option<Decisions>, bus: &Bus) -> Html {
-    let (send, disabled) = (bus.send.clone(), decisions.is_none());
+    let send = bus.send.clone();
+    let disabled = decisions.is_none();
     let onclick = move |_| {
         let Some(decisions) = decisions.clone() else { return };
         // The browser reports a blocked download itself.

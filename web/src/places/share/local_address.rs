@@ -35,6 +35,7 @@ impl LocalAddress {
             LocalAddress::File => t!("web-share-no-qr-file"),
             LocalAddress::Loopback => t!("web-share-no-qr-loopback"),
         };
+
         html! {
             <div class="no-code-help">
                 <p>{ cause }{ " " }{ t!("web-share-no-qr-fix") }</p>

@@ -10,6 +10,10 @@ use crate::gate::save::save_text;
 
 /// The longest link that gets a QR code. Cameras can't read denser codes.
 const QR_LENGTH_MAX: usize = 1_300;
+/// The width of the empty border that scanners need, in modules.
+const QUIET_ZONE: i32 = 2;
+/// The size of a module in a saved file, in pixels.
+const MODULE_PX: i32 = 8;
 
 /// Renders a link's QR code with a button to download it, or the reason that it has none.
 pub(super) fn qr_section(link: &Cleared) -> Html {
@@ -27,6 +31,7 @@ pub(super) fn qr_section(link: &Cleared) -> Html {
             let _ = save_text("orrery-link.svg", "image/svg+xml", &saved.wrap(|_| code.file()));
         }
     };
+
     html! {
         <div class="scans">
             { qr_code(link, t!("web-share-scan")) }
@@ -39,7 +44,7 @@ pub(super) fn qr_section(link: &Cleared) -> Html {
 pub struct QrPath {
     /// The number of modules per side.
     pub size: i32,
-    d: String,
+    path_data: String,
 }
 
 impl QrPath {
@@ -51,40 +56,49 @@ impl QrPath {
 
         let code = QrCode::encode_text(link, QrCodeEcc::Low).ok()?;
         let size = code.size();
-        let dark = (0..size).flat_map(|y| (0..size).map(move |x| (x, y)));
-        let dark = dark.filter(|(x, y)| code.get_module(*x, *y));
-        Some(QrPath { size, d: dark.map(|(x, y)| format!("M{x} {y}h1v1h-1z")).collect() })
+        let mut path_data = String::new();
+        for y in 0..size {
+            for x in (0..size).filter(|x| code.get_module(*x, y)) {
+                path_data += &format!("M{x} {y}h1v1h-1z");
+            }
+        }
+        Some(QrPath { size, path_data })
     }
 
-    /// Returns the `viewBox`, including the quiet zone that scanners need.
+    /// Returns the number of modules per side, including the quiet zone.
+    fn side(&self) -> i32 {
+        self.size + 2 * QUIET_ZONE
+    }
+
     fn view_box(&self) -> String {
-        format!("-2 -2 {0} {0}", self.size + 4)
+        format!("-{QUIET_ZONE} -{QUIET_ZONE} {0} {0}", self.side())
     }
 
     /// Renders the code.
     pub fn svg(self) -> Html {
         html! {
             <svg viewBox={self.view_box()} shape-rendering="crispEdges" role="img" aria-label={t!("web-share-qr")}>
-                <path d={self.d} />
+                <path d={self.path_data} />
             </svg>
         }
     }
 
     /// Returns a standalone SVG file with a white background.
     fn file(&self) -> String {
-        let (side, view_box) = (self.size + 4, self.view_box());
+        let side = self.side();
+        let view_box = self.view_box();
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{view_box}\" width=\"{0}\" height=\"{0}\" \
-             shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M-2 -2h{side}v{side}h-{side}z\"/><path d=\"{1}\"/></svg>\n",
-            side * 8,
-            self.d
+             shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M-{QUIET_ZONE} -{QUIET_ZONE}h{side}v{side}h-{side}z\"/><path d=\"{1}\"/></svg>\n",
+            side * MODULE_PX,
+            self.path_data
         )
     }
 }
 
 /// Renders a link's QR code with a caption, or nothing if the link is too long to scan. A link
 /// that no other device can open gets a hint instead.
-pub fn qr_code(link: &Cleared, words: &str) -> Html {
+pub fn qr_code(link: &Cleared, caption: &str) -> Html {
     if let Some(address) = LocalAddress::of(link) {
         return address.hint();
     }
@@ -93,7 +107,7 @@ pub fn qr_code(link: &Cleared, words: &str) -> Html {
     html! {
         <figure class="scan">
             { code.svg() }
-            <figcaption class="note quiet">{ words.to_owned() }</figcaption>
+            <figcaption class="note quiet">{ caption.to_owned() }</figcaption>
         </figure>
     }
 }

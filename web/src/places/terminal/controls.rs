@@ -12,7 +12,7 @@ use crate::kit::icon::{self, icon};
 use crate::page::terminal::entry::transcript;
 use crate::page::terminal::screen::{TerminalAction, TerminalScreen, TerminalTab};
 use crate::page::{Action, Bus, use_language};
-use crate::platform::focus::focus;
+use crate::platform::focus::{PROMPT, focus};
 
 /// Properties of [`Controls`].
 #[derive(Clone, PartialEq, Properties)]
@@ -32,16 +32,19 @@ pub fn Controls(props: &ControlsProps) -> Html {
     let tab = &screen.tabs[*at];
 
     let stop = {
-        let (send, running) = (bus.send.clone(), running.clone());
+        let send = bus.send.clone();
+        let running = running.clone();
         Callback::from(move |_: MouseEvent| {
             for &id in running.iter() {
                 send.emit(Command::Terminal(TerminalCommand::Interrupt { id }));
             }
         })
     };
+
     // Like a real terminal's, a tab that closes ends its commands.
     let close = {
-        let (stop, close) = (stop.clone(), act(TerminalAction::Close(*at), &bus));
+        let stop = stop.clone();
+        let close = act(TerminalAction::Close(*at), &bus);
         Callback::from(move |event: MouseEvent| {
             close.emit(event.clone());
             stop.emit(event);
@@ -75,7 +78,7 @@ pub fn act(action: TerminalAction, bus: &Bus) -> Callback<MouseEvent> {
     let act = bus.act.clone();
     Callback::from(move |_| {
         act.emit(Action::Terminal(action.clone()));
-        focus("#command");
+        focus(PROMPT);
     })
 }
 
@@ -106,10 +109,12 @@ struct CopyOutputProps {
 fn CopyOutput(props: &CopyOutputProps) -> Html {
     use_language();
     let copied = use_state(|| None::<Rc<TerminalTab>>);
-    let (tab, set_copied) = (props.tab.clone(), copied.setter());
+    let tab = props.tab.clone();
+    let set_copied = copied.setter();
     let onclick = Callback::from(move |_: MouseEvent| {
         set_copied.set(copy(&Cleared::on_screen(transcript(&tab.entries))).then(|| tab.clone()))
     });
+
     html! {
         <>
             <span role="status">{ if copied.as_ref() == Some(&props.tab) { t!("web-copied") } else { "" } }</span>

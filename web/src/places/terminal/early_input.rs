@@ -8,8 +8,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::input::is_unfinished;
-use crate::platform::dom::found;
-use crate::platform::focus::focus_now;
+use crate::platform::dom::{found, matches_selector};
+use crate::platform::focus::{PROMPT, focus_now};
 use crate::platform::js::property;
 use crate::platform::window_events::use_window_event_while;
 use crate::widgets::prompt::{Field, Prompt};
@@ -36,8 +36,8 @@ pub fn use_early_input(is_open: bool) -> Queue {
 
         // A link can turn out to open a lesson or a dialog, whose reader needs the keys.
         let is_in_playground = found(".desk.playing").is_some() && found("dialog[open]").is_none();
-        if early_field.matches(":focus").unwrap_or(false) && (has_typed || is_in_playground) {
-            focus_now("#command");
+        if matches_selector(&early_field, ":focus") && (has_typed || is_in_playground) {
+            focus_now(PROMPT);
         }
         if !commands.is_empty() {
             set_queue.set(commands);

@@ -1,8 +1,6 @@
 //! The terminal's field for an answer that must not be displayed. It has no history or completion.
 
 use i18n::t;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::input::InputProps;
@@ -39,8 +37,7 @@ pub fn use_kept_focus(id: &'static str, is_hidden: bool) {
     let had_focus = active.is_some_and(|element| element.id() == id);
 
     use_effect_with(is_hidden, move |_| {
-        let field = found(&format!("#{id}")).and_then(|field| field.dyn_into::<HtmlElement>().ok());
-        if had_focus && let Some(field) = field {
+        if had_focus && let Some(field) = found(&format!("#{id}")) {
             // A timer would lose keys to the page's shortcuts. Focusing a text field can't fail.
             let _ = field.focus();
         }

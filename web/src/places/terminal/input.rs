@@ -11,14 +11,13 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::early_input::{Queue, use_queued_commands};
-use super::scroll_into_view;
 use crate::kit::readline::{History, KeyPress, Line};
 use crate::operations::import;
 use crate::page::Bus;
 use crate::page::terminal::screen::Choices;
-use crate::platform::dom::found;
-use crate::platform::focus::focus;
-use crate::platform::storage::storage;
+use crate::platform::dom::{found, scroll_to_first};
+use crate::platform::focus::{PROMPT, focus};
+use crate::platform::storage::{local_storage, session_storage};
 use crate::platform::window_events::use_window_event_while;
 use crate::runs::run_address;
 use crate::widgets::prompt::{Field, Prompt, PromptOptions, Reader, key_press, use_prompt};
@@ -52,7 +51,7 @@ pub struct InputProps {
     /// The commands that were entered before the page started.
     pub queue: Queue,
     /// Called just before the input is sent.
-    pub sends: Callback<()>,
+    pub on_send: Callback<()>,
 }
 
 impl InputProps {
@@ -66,9 +65,10 @@ impl InputProps {
         };
 
         let on_line = {
-            let (sends, history) = (self.sends.clone(), history.clone());
+            let on_send = self.on_send.clone();
+            let history = history.clone();
             Callback::from(move |line: String| {
-                sends.emit(());
+                on_send.emit(());
                 if !matches!(reader, Reader::Question(_)) {
                     history.borrow_mut().push(&line);
                 }
@@ -77,7 +77,8 @@ impl InputProps {
                 }
             })
         };
-        let (choices, running) = (self.choices.clone(), self.running.clone());
+        let choices = self.choices.clone();
+        let running = self.running.clone();
         PromptOptions { reader, is_hidden, history, choices, running, on_line }
     }
 }
@@ -90,7 +91,7 @@ fn load_history() {
         return;
     }
 
-    let text = storage(false).and_then(|storage| storage.get_item(&key).ok()?);
+    let text = local_storage().and_then(|storage| storage.get_item(&key).ok()?);
     HISTORY.with(|history| history.replace(History::decode(&text.unwrap_or_default())));
     PROGRAM_HISTORY.with(|history| history.take());
 }
@@ -106,7 +107,7 @@ pub(super) fn remember(command: &str) {
 
 /// If storage is unavailable, the history lasts only until the page is closed.
 fn save_history(history: &History) {
-    if let Some(storage) = storage(false) {
+    if let Some(storage) = local_storage() {
         let _ = LOADED_KEY.with_borrow(|key| storage.set_item(key, &history.encode()));
     }
 }
@@ -122,12 +123,14 @@ fn use_unfinished_line(props: &InputProps, prompt: &Rc<Prompt>) {
     let closing_prompt = prompt.clone();
     use_window_event_while(props.reads.is_none(), "pagehide", move |_| {
         // If storage is unavailable, the line is lost.
-        let _ = storage(true).map(|tab| tab.set_item(&key(), &closing_prompt.field().line().text));
+        if let Some(tab) = session_storage() {
+            let _ = tab.set_item(&key(), &closing_prompt.field().line().text);
+        }
     });
 
     let prompt = prompt.clone();
     use_effect_with((), move |()| {
-        if let Some(tab) = storage(true)
+        if let Some(tab) = session_storage()
             && let Ok(Some(text)) = tab.get_item(&key())
         {
             let _ = tab.remove_item(&key());
@@ -163,22 +166,23 @@ pub fn Input(props: &InputProps) -> Html {
     use_queued_commands(&prompt, &props.queue, props.is_busy);
     let tab = use_mut_ref(TabState::default);
     let suggestions = use_state_eq(Suggestions::default);
+
     {
-        let (prompt, suggestions, tab) = (prompt.clone(), suggestions.setter(), tab.clone());
+        let prompt = prompt.clone();
+        let suggestions = suggestions.setter();
+        let tab = tab.clone();
         use_effect_with(props.choices.clone(), move |choices| {
             if tab.borrow().request == Some(choices.id) {
-                suggestions.set(answered(&prompt.field(), choices));
+                suggestions.set(complete(&prompt.field(), choices));
             }
         });
     }
-    use_effect_with((*suggestions).clone(), |_| {
-        if let Some(highlighted) = found(".choices > [aria-selected=true]") {
-            scroll_into_view(&highlighted);
-        }
-    });
+    use_effect_with((*suggestions).clone(), |_| scroll_to_first(".choices > [aria-selected=true]"));
 
     let oninput = {
-        let (prompt, suggestions, tab) = (prompt.clone(), suggestions.setter(), tab.clone());
+        let prompt = prompt.clone();
+        let suggestions = suggestions.setter();
+        let tab = tab.clone();
         move |_: InputEvent| {
             prompt.field().fit_rows();
             prompt.observe();
@@ -186,8 +190,10 @@ pub fn Input(props: &InputProps) -> Html {
             suggestions.set(Suggestions::default());
         }
     };
+
     let onkeydown = {
-        let (prompt, suggestions) = (prompt.clone(), suggestions.clone());
+        let prompt = prompt.clone();
+        let suggestions = suggestions.clone();
         let is_workstation = props.reads.is_none();
         move |event: KeyboardEvent| {
             let Some(key) = key_press(&event).filter(|key| !key.is_modifier()) else { return };
@@ -203,6 +209,7 @@ pub fn Input(props: &InputProps) -> Html {
             event.prevent_default();
         }
     };
+
     // The prompt has the focus from the start, so it gets the manifests that are pasted on the page.
     let onpaste = {
         let is_workstation = props.reads.is_none();
@@ -215,31 +222,35 @@ pub fn Input(props: &InputProps) -> Html {
             }
         }
     };
+
     let pick = |at: usize| {
-        let (suggestions, prompt) = (suggestions.clone(), prompt.clone());
+        let suggestions = suggestions.clone();
+        let prompt = prompt.clone();
         Callback::from(move |event: MouseEvent| {
             // Keep focus in the field.
             event.prevent_default();
-            take(&prompt.field(), &suggestions, at);
+            accept(&prompt.field(), &suggestions, at);
             suggestions.set(Suggestions::default());
         })
     };
 
     // The style sheet recognizes an empty field by its placeholder.
     let hint = if props.reads.is_some() { " " } else { t!("web-terminal-placeholder") };
-    let marked = (!suggestions.all.is_empty()).then(|| format!("choice-{}", suggestions.at));
+    let highlighted_id =
+        (!suggestions.all.is_empty()).then(|| format!("choice-{}", suggestions.at));
+
     html! {
         <div class="line">
             <textarea id={props.id} ref={prompt.node.clone()} rows="1" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                 aria-description={t!("web-terminal-keys")}
-                aria-controls={marked.clone().map(|_| "choices")} aria-activedescendant={marked}
+                aria-controls={highlighted_id.clone().map(|_| "choices")} aria-activedescendant={highlighted_id}
                 placeholder={hint} {oninput} {onkeydown} {onpaste} />
             { prompt.note() }
             if !suggestions.all.is_empty() {
                 <ul class="choices" id="choices" role="listbox" tabindex="0" aria-label={t!("web-terminal-completions")}>
-                    { for suggestions.all.iter().enumerate().map(|(i, Completion { text, hint })| html! {
-                        <li key={i} id={format!("choice-{i}")} role="option" aria-selected={(i == suggestions.at).to_string()}
-                            onmousedown={pick(i)}>
+                    { for suggestions.all.iter().enumerate().map(|(index, Completion { text, hint })| html! {
+                        <li key={index} id={format!("choice-{index}")} role="option" aria-selected={(index == suggestions.at).to_string()}
+                            onmousedown={pick(index)}>
                             <span>{ text }</span><span class="quiet">{ hint }</span>
                         </li>
                     }) }
@@ -257,7 +268,7 @@ fn press_in_list(key: &KeyPress, field: &Field, list: &Suggestions) -> Option<Su
         "ArrowUp" => last,
         "Tab" | "ArrowDown" => 1,
         "Enter" => {
-            take(field, list, list.at);
+            accept(field, list, list.at);
             return Some(Suggestions::default());
         }
         "Escape" => return Some(Suggestions::default()),
@@ -274,6 +285,7 @@ fn press_in_field(
     is_workstation: bool,
 ) -> bool {
     let leaves = std::mem::replace(&mut tab.leaves, key.name == "Escape");
+
     // The prompt has the focus from the start. With nothing to delete, the key is Find's.
     if key.is_control("k") && prompt.field().line().text.is_empty() {
         return false;
@@ -308,15 +320,17 @@ fn press_in_field(
 }
 
 /// Inserts the completions' common prefix, and returns them as suggestions if there are several.
-fn answered(field: &Field, choices: &Choices) -> Suggestions {
+fn complete(field: &Field, choices: &Choices) -> Suggestions {
     let line = field.line();
     let Some(typed) = line.before().get(choices.from..) else { return Suggestions::default() };
+
     let words: Vec<&str> = choices.all.iter().map(|choice| choice.text.as_str()).collect();
-    let common = common(&words);
-    if common.len() > typed.len() && common.starts_with(typed) {
-        let end = if words.len() == 1 && !common.ends_with(['=', '/', '.']) { " " } else { "" };
-        insert(field, choices.from, &format!("{common}{end}"));
+    let prefix = common_prefix(&words);
+    if prefix.len() > typed.len() && prefix.starts_with(typed) {
+        let end = if words.len() == 1 { separator_after(&prefix) } else { "" };
+        insert(field, choices.from, &format!("{prefix}{end}"));
     }
+
     if words.len() < 2 {
         return Suggestions::default();
     }
@@ -324,17 +338,21 @@ fn answered(field: &Field, choices: &Choices) -> Suggestions {
 }
 
 /// Returns the longest common prefix of `words`.
-fn common(words: &[&str]) -> String {
+fn common_prefix(words: &[&str]) -> String {
     let Some((first, rest)) = words.split_first() else { return String::new() };
     let shared = |(at, c): &(usize, char)| rest.iter().all(|word| word[*at..].starts_with(*c));
     first.char_indices().take_while(shared).map(|(_, c)| c).collect()
 }
 
 /// Inserts the suggestion at index `at` into the field.
-fn take(field: &Field, suggestions: &Suggestions, at: usize) {
+fn accept(field: &Field, suggestions: &Suggestions, at: usize) {
     let Some(Completion { text, .. }) = suggestions.all.get(at) else { return };
-    let end = if text.ends_with(['=', '/', '.']) { "" } else { " " };
-    insert(field, suggestions.from, &format!("{text}{end}"));
+    insert(field, suggestions.from, &format!("{text}{}", separator_after(text)));
+}
+
+/// Returns the space that ends a completed word, unless more is to follow, as after `pod/`.
+fn separator_after(word: &str) -> &'static str {
+    if word.ends_with(['=', '/', '.']) { "" } else { " " }
 }
 
 /// Replaces the text between byte offset `from` and the cursor.
@@ -349,7 +367,7 @@ pub fn fill_prompt(text: &str) {
     let Some(element) = found("textarea#command") else { return };
     let field = Field::new(element.into());
     field.set_line(&Line::new(text));
-    focus("#command");
+    focus(PROMPT);
     if let Some(range) = first_placeholder(text) {
         field.select(text, range);
     }
@@ -414,10 +432,10 @@ mod tests {
 
     #[test]
     fn finds_the_common_prefix() {
-        assert_eq!(common(&["web-1", "web-22", "web-3"]), "web-");
-        assert_eq!(common(&["größe", "grün"]), "gr");
-        assert_eq!(common(&["one"]), "one");
-        assert_eq!(common(&["a", ""]), "");
+        assert_eq!(common_prefix(&["web-1", "web-22", "web-3"]), "web-");
+        assert_eq!(common_prefix(&["größe", "grün"]), "gr");
+        assert_eq!(common_prefix(&["one"]), "one");
+        assert_eq!(common_prefix(&["a", ""]), "");
     }
 
     #[test]

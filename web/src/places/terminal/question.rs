@@ -7,6 +7,7 @@ use protocol::{Command, LinkCommand, Look, Question, Reply, TimeCommand};
 use yew::prelude::*;
 
 use crate::kit::icon::{self, icon};
+use crate::kit::object_key::name_of;
 use crate::operations::sharing::open_answer_dialog;
 use crate::page::{
     Action, Bus, LayoutAction, Tab, Track, WindowSize, is_window_narrow, window_size,
@@ -41,7 +42,7 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
         None => (t!("web-question-label"), question.asks.clone(), t!("web-question-label").into()),
     };
     let about = question.about.clone().map(|key| {
-        let name = key.rsplit('/').next().unwrap_or_default().to_owned();
+        let name = name_of(&key).to_owned();
         let onclick = bus.act.reform(move |_| Action::Select(Some(key.clone())));
         html! {
             <>{ " · " }<button type="button" class="link" {onclick} title={t!("web-question-select")}>{ name }</button></>
@@ -98,40 +99,42 @@ fn sides(reply: &Reply, props: &QuestionCardProps, bus: &Bus) -> Html {
     let Some(branch) = reply.branch else { return Html::default() };
     let end = props.track.branch(branch).map_or(0, |branch| branch.end);
     let shown = props.look.as_ref().map(|look| look.branch);
-    let choice = |words: &'static str, class: &'static str, open: bool, command: TimeCommand| {
-        let act = bus.act.clone();
-        let (send, alone) = (bus.send.clone(), props.is_comparing && class.is_empty());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            if alone {
-                send.emit(Command::Time(TimeCommand::Compare(None)));
+
+    let side_button = |label: &'static str, is_open: bool, command: TimeCommand| {
+        let is_both = matches!(command, TimeCommand::Compare(_));
+        let ends_comparison = props.is_comparing && !is_both;
+        let onclick = bus.callback(move |bus, _: MouseEvent| {
+            if ends_comparison {
+                bus.send.emit(Command::Time(TimeCommand::Compare(None)));
             }
-            send.emit(Command::Time(command.clone()));
-            act.emit(Action::Layout(LayoutAction::Reveal(Tab::Diagram)));
+            bus.send.emit(Command::Time(command.clone()));
+            bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Diagram)));
         });
         html! {
-            <button type="button" class={classes!(class, open.then_some("open"))} aria-pressed={open.to_string()} {onclick}>
-                { words }
-            </button>
+            <button type="button" class={classes!(is_both.then_some("wide"), is_open.then_some("open"))}
+                aria-pressed={is_open.to_string()} {onclick}>{ label }</button>
         }
     };
-    let take = {
+
+    let accept = {
         let send = bus.send.clone();
         Callback::from(move |_: MouseEvent| {
             send.emit(Command::Time(TimeCommand::Switch(branch)));
             close_card(&send);
         })
     };
-    let with = !props.is_comparing && shown == Some(branch);
+
+    let shows_after = !props.is_comparing && shown == Some(branch);
     // A narrow window has room for only the first side of a comparison.
     let shows_both = props.is_comparing && !is_window_narrow();
     html! {
         <>
             <p class="choice" role="group" aria-label={t!("web-question-state")}>
-                { choice(t!("web-question-before"), "", !shows_both && !with, TimeCommand::Now) }
-                { choice(t!("web-question-after"), "", with, TimeCommand::Go { branch: Some(branch), at: end }) }
-                { choice(t!("web-question-both"), "wide", shows_both, TimeCommand::Compare(Some(branch))) }
+                { side_button(t!("web-question-before"), !shows_both && !shows_after, TimeCommand::Now) }
+                { side_button(t!("web-question-after"), shows_after, TimeCommand::Go { branch: Some(branch), at: end }) }
+                { side_button(t!("web-question-both"), shows_both, TimeCommand::Compare(Some(branch))) }
             </p>
-            <button type="button" class="button primary" onclick={take} title={t!("web-question-accept-hint")}>
+            <button type="button" class="button primary" onclick={accept} title={t!("web-question-accept-hint")}>
                 { t!("web-question-accept") }
             </button>
         </>

@@ -42,6 +42,7 @@ struct RedirectContext {
 #[hook]
 pub fn use_redirected_typing() {
     let is_after_click = use_memo((), |()| Cell::new(false));
+
     {
         let is_after_click = is_after_click.clone();
         use_window_capture("pointerdown", move |_| is_after_click.set(true));
@@ -72,6 +73,7 @@ fn redirect(event: &KeyboardEvent, target: &Element, is_after_click: bool) {
     } else {
         KeyOrigin::Elsewhere
     };
+
     let selection = web_sys::window().and_then(|window| window.get_selection().ok().flatten());
     let context = RedirectContext {
         place,

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::input::remember;
 use crate::kit::roving_tabindex::move_focus;
 use crate::page::{Bus, WindowSize, window_size};
-use crate::platform::focus::focus;
+use crate::platform::focus::{PROMPT, focus};
 use crate::widgets::guide_links;
 
 /// Has `{id}` for each message. The style sheet shows only the first of its links.
@@ -24,14 +24,15 @@ pub fn Welcome() -> Html {
     });
 
     let onclick = Callback::from(move |event: MouseEvent| {
-        let button = event.target_dyn_into::<Element>().filter(|it| it.tag_name() == "BUTTON");
+        let button =
+            event.target_dyn_into::<Element>().filter(|target| target.tag_name() == "BUTTON");
         let Some(command) = button.and_then(|button| button.text_content()) else { return };
 
         remember(&command);
         bus.run.emit(command);
         // On a phone, the keyboard would cover the output.
         if window_size() != WindowSize::Phone {
-            focus("#command");
+            focus(PROMPT);
         }
     });
     html! { <div data-roving="" {onclick} onkeydown={move_focus}>{ (*content).clone() }</div> }

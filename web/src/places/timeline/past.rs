@@ -4,16 +4,16 @@ use i18n::t;
 use protocol::{Command, Look, Micros, TimeCommand};
 use yew::prelude::*;
 
-use crate::kit::display::span;
+use crate::kit::display::{SECOND, span};
 use crate::page::{Bus, Track};
 use crate::platform::focus::focus_now;
 
 /// Renders where the displayed time `at` is, and the button that returns to the present.
 pub fn past(look: &Look, at: Micros, track: &Track, bus: &Bus) -> Html {
-    let other_branch = track.branch(look.branch).filter(|branch| branch.id != track.runs);
+    let other_branch = track.branch(look.branch).filter(|branch| branch.id != track.running_branch);
     let place = match (other_branch, look.now.saturating_sub(at)) {
         (Some(branch), _) => branch.name.clone(),
-        (None, ..1_000_000) => t!("web-time-moment-ago").into(),
+        (None, ..SECOND) => t!("web-time-moment-ago").into(),
         (None, ago) => span(ago),
     };
     let onclick = bus.send.reform(|_: MouseEvent| {

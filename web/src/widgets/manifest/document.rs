@@ -16,7 +16,7 @@ use crate::gate::{self, Cleared};
 use crate::kit::icon::{self, icon};
 use crate::kit::roving_tabindex::move_focus;
 use crate::page::{Action, Bus, LayoutAction, Tab};
-use crate::platform::focus::focus;
+use crate::platform::focus::{EDITOR, focus};
 use crate::widgets::prose::yaml_token;
 
 /// Properties of [`Document`].
@@ -50,16 +50,19 @@ pub fn Document(props: &DocumentProps) -> Html {
         query.preview.is_some() && document.lines.iter().any(|line| line.change.is_some());
     let is_revealed = query.revealed.as_ref() == Some(&document.key);
     let toggle_values = {
-        let (revealed, key) = (props.set_revealed.clone(), document.key.clone());
+        let revealed = props.set_revealed.clone();
+        let key = document.key.clone();
         move |_| revealed.set((!is_revealed).then(|| key.clone()))
     };
     let toggle_defaults = {
-        let (defaults, is_unfolded) = (props.set_defaults.clone(), query.shows_defaults);
+        let defaults = props.set_defaults.clone();
+        let is_unfolded = query.shows_defaults;
         move |_| defaults.set(!is_unfolded)
     };
 
     let onkeydown = props.can_ask.then(|| {
-        let (bus, key) = (bus.clone(), document.key.clone());
+        let bus = bus.clone();
+        let key = document.key.clone();
         move |event: KeyboardEvent| {
             let line = event.target_dyn_into::<web_sys::Element>();
             if event.key() == "Enter"
@@ -118,17 +121,22 @@ fn actions(
         ),
         None => (t!("web-manifest-edit"), None),
     };
+
     let edit = props.set_editing.clone().map(|editing| {
-        let (bus, key) = (bus.clone(), document.edited_key().clone());
+        let bus = bus.clone();
+        let key = document.edited_key().clone();
         move |_| {
             editing.set(true);
             bus.send.emit(Command::Files(FileCommand::OpenObject(key.clone())));
             bus.act.emit(Action::Layout(LayoutAction::Reveal(Tab::Files)));
-            focus(".editor .rich");
+            focus(EDITOR);
         }
     });
+
     let copy_text = {
-        let (send, copied, text) = (bus.send.clone(), copied.setter(), text.to_owned());
+        let send = bus.send.clone();
+        let copied = copied.setter();
+        let text = text.to_owned();
         let deliver = move |text: Cleared| copied.set(copy(&text).then(|| text.to_string()));
         // The pane leaves out the end of a very long manifest.
         let is_on_screen = text.lines().count() <= document.lines.len();
@@ -140,8 +148,10 @@ fn actions(
             }
         }
     };
+
     let save = {
-        let (send, name) = (bus.send.clone(), file_name(document));
+        let send = bus.send.clone();
+        let name = file_name(document);
         let export = Export::Transcript(text.into());
         move |_| gate::download(&send, export.clone(), name.clone(), "application/yaml")
     };
@@ -170,7 +180,7 @@ fn lines(lines: &[ManifestLine], linked: &[String]) -> Html {
     let rendered = lines.iter().enumerate();
     html! {
         <pre onkeydown={move_focus}>
-            { for rendered.map(|(index, it)| line(it, linked.contains(&it.path), tab_stop == Some(index))) }
+            { for rendered.map(|(index, source)| line(source, linked.contains(&source.path), tab_stop == Some(index))) }
         </pre>
     }
 }
@@ -182,12 +192,14 @@ fn line(line: &ManifestLine, is_linked: bool, is_tab_stop: bool) -> Html {
         Some(LineChange::Removed) => ("removed", Some(t!("web-manifest-removed", text))),
         None => ("", (line.fit == Fit::Differs).then(|| t!("web-manifest-mismatched", text))),
     };
+
     let class = classes!(
         "manifest-line",
         change,
         is_linked.then_some("linked"),
         (line.fit == Fit::Differs).then_some("mismatched")
     );
+
     // A line that wraps continues to the right of its key's start.
     let style =
         format!("--indent: {}ch", text.len() - text.trim_start_matches([' ', '-']).len() + 2);

@@ -1,5 +1,7 @@
 //! Finds the lines and shapes that belong to the field that the user points at.
 
+use std::collections::BTreeSet;
+
 use diagram::Area;
 use protocol::{Field, Fit, LineChange, Manifest, ManifestLine};
 
@@ -81,10 +83,12 @@ impl<'a> Highlights<'a> {
         if let Some((origin, field)) = pointed {
             highlights.link(&lines, shapes, *origin, field);
 
-            let subject = manifest.documents.first().map(|it| Field::new(&it.key, ""));
+            let subject = manifest.documents.first().map(|document| Field::new(&document.key, ""));
             if *origin == Origin::Diagram && highlights.lines.is_empty() {
                 match subject {
-                    Some(it) if it.contains(field) => highlights.unwritten = Some(&field.path),
+                    Some(subject) if subject.contains(field) => {
+                        highlights.unwritten = Some(&field.path)
+                    }
                     _ => highlights.shapes.clear(),
                 }
             }
@@ -120,19 +124,31 @@ impl<'a> Highlights<'a> {
 
         add_shapes(&mut self.shapes, shapes, field);
         let related = own.iter().take(1).flat_map(|line| line.fields()).chain(partners);
-        for other in related.collect::<std::collections::BTreeSet<_>>() {
-            let is_drawn = add_shapes(&mut self.shapes, shapes, other);
-            let object = Field::new(&other.object, "");
-            let has_line = own.iter().any(|line| object.contains(&line.field));
-            if !is_drawn && !has_line {
-                let whole = Field::new(&other.object, NAME);
-                add_shapes(&mut self.shapes, shapes, &whole);
-                if own.iter().any(|line| {
-                    line.source.fit == Fit::Differs && line.source.partners.contains(other)
-                }) {
-                    add_shapes(&mut self.mismatched_shapes, shapes, &whole);
-                }
-            }
+        for other in related.collect::<BTreeSet<_>>() {
+            self.add_related_shapes(other, &own, shapes);
+        }
+    }
+
+    /// Highlights the shapes of a field that the lines `own` are related to. If another object's
+    /// field isn't drawn, that object's whole figure stands for it.
+    fn add_related_shapes(
+        &mut self,
+        field: &Field,
+        own: &[&FieldLine<'a>],
+        shapes: &'a [FieldShape],
+    ) {
+        let is_drawn = add_shapes(&mut self.shapes, shapes, field);
+        let object = Field::new(&field.object, "");
+        if is_drawn || own.iter().any(|line| object.contains(&line.field)) {
+            return;
+        }
+
+        let whole = Field::new(&field.object, NAME);
+        add_shapes(&mut self.shapes, shapes, &whole);
+
+        let mut mismatched = own.iter().filter(|line| line.source.fit == Fit::Differs);
+        if mismatched.any(|line| line.source.partners.contains(field)) {
+            add_shapes(&mut self.mismatched_shapes, shapes, &whole);
         }
     }
 
@@ -146,11 +162,12 @@ impl<'a> Highlights<'a> {
     pub fn editor_marks(&self, manifest: &Manifest) -> String {
         let mut marks = String::new();
         for field in &manifest.editor_fields {
-            for (fields, class) in
-                [(&self.lines, "linked "), (&self.mismatched_lines, "mismatched")]
-            {
-                if field.as_ref().is_some_and(|field| fields.contains(field)) {
-                    marks.push_str(class);
+            if let Some(field) = field {
+                if self.lines.contains(field) {
+                    marks.push_str("linked ");
+                }
+                if self.mismatched_lines.contains(field) {
+                    marks.push_str("mismatched");
                 }
             }
             marks.push(',');
@@ -174,10 +191,10 @@ fn lines_of(manifest: &Manifest) -> Vec<FieldLine<'_>> {
 
 /// Returns the lines of a field, or else the line that has it in flow style.
 fn lines_showing<'a, 'b>(lines: &'b [FieldLine<'a>], field: &Field) -> Vec<&'b FieldLine<'a>> {
-    let is_inside = |line: &&FieldLine<'_>| line.fields().any(|it| field.contains(it));
+    let is_inside = |line: &&FieldLine<'_>| line.fields().any(|other| field.contains(other));
     let mut found: Vec<_> = lines.iter().filter(is_inside).collect();
     if found.is_empty() {
-        let around = lines.iter().filter(|line| line.fields().any(|it| it.contains(field)));
+        let around = lines.iter().filter(|line| line.fields().any(|other| other.contains(field)));
         found.extend(around.filter(|line| line.source.text().contains(['{', '['])));
     }
     found

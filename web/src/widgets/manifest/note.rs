@@ -17,7 +17,8 @@ pub fn note(
 ) -> Html {
     let who = match pointed {
         Some((Origin::Pane, field)) if can_ask(place, bus) => {
-            let (bus, field) = (bus.clone(), field.clone());
+            let bus = bus.clone();
+            let field = field.clone();
             // The keyboard has Enter on the line itself.
             html! {
                 <button type="button" class="button" tabindex="-1" onclick={move |_| ask_who_set(&field, &bus)}>

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::highlights::{FieldShape, Origin};
 use crate::platform::dom::found;
+use crate::platform::js::property;
 use crate::platform::window_events::{use_window_capture, use_window_event};
 
 /// The editor reports its own lines, through the events of `web/editor/fields.js`.
@@ -35,48 +36,55 @@ pub fn use_pointing(
     let hovered = use_state_eq(|| None::<PointerTarget>);
     let held = use_state_eq(|| None::<PointerTarget>);
     let hold = {
-        let (hovered, held) = (hovered.setter(), held.setter());
+        let hovered = hovered.setter();
+        let held = held.setter();
         Callback::from(move |target: Option<PointerTarget>| {
             hovered.set(None);
             held.set(target);
         })
     };
+
     // The listeners outlast this render.
-    let current = use_mut_ref(|| shapes.clone());
-    current.replace(shapes.clone());
+    let latest_shapes = use_mut_ref(|| shapes.clone());
+    latest_shapes.replace(shapes.clone());
     let is_tap = use_mut_ref(|| false);
 
     {
-        let (current, hovered) = (current.clone(), hovered.setter());
+        let latest_shapes = latest_shapes.clone();
+        let hovered = hovered.setter();
         use_window_capture("pointermove", move |event| {
             if !is_touch(&event) && closest(&event, EDITOR).is_none() {
-                let target = target_of(&event, &current.borrow());
+                let target = target_of(&event, &latest_shapes.borrow());
                 hovered.set(target);
             }
         });
     }
+
     {
-        let (current, hold) = (current.clone(), hold.clone());
+        let latest_shapes = latest_shapes.clone();
+        let hold = hold.clone();
         use_window_capture("focusin", move |event| {
             // A handle's text field keeps the highlights of its handle, and so does a line's note.
-            if closest(&event, EDITOR).or(closest(&event, ".handle-preview, .field-note")).is_none()
-            {
-                let target = target_of(&event, &current.borrow());
+            if closest(&event, ".rich, .handle-preview, .field-note").is_none() {
+                let target = target_of(&event, &latest_shapes.borrow());
                 hold.emit(target);
             }
         });
     }
+
     {
         let is_tap = is_tap.clone();
         use_window_capture("pointerdown", move |event| *is_tap.borrow_mut() = is_touch(&event));
     }
+
     {
-        let (held, hold) = (held.setter(), hold.clone());
+        let held = held.setter();
+        let hold = hold.clone();
         use_window_capture("click", move |event| {
             if closest(&event, ".rich, .handles, .field-note").is_some() {
                 return;
             }
-            let target = target_of(&event, &current.borrow());
+            let target = target_of(&event, &latest_shapes.borrow());
             match &target {
                 Some(PointerTarget::Shape(shape)) if shape.is_whole() || !is_tap.take() => {
                     return held.set(None);
@@ -88,6 +96,7 @@ pub fn use_pointing(
             hold.emit(target);
         });
     }
+
     {
         let hold = hold.clone();
         use_window_capture("keydown", move |event| {
@@ -96,8 +105,10 @@ pub fn use_pointing(
             }
         });
     }
+
     {
-        let (hovered, hold) = (hovered.setter(), hold.clone());
+        let hovered = hovered.setter();
+        let hold = hold.clone();
         use_window_event("orrery-editor-hover", move |event| hovered.set(editor_line(&event)));
         use_window_event("orrery-editor-cursor", move |event| hold.emit(editor_line(&event)));
     }
@@ -155,6 +166,6 @@ fn is_touch(event: &Event) -> bool {
 }
 
 fn editor_line(event: &Event) -> Option<PointerTarget> {
-    let index = js_sys::Reflect::get(event, &"detail".into()).ok()?.as_f64()?;
+    let index = property(event, "detail").as_f64()?;
     Some(PointerTarget::EditorLine(index as usize))
 }

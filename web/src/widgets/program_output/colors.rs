@@ -33,12 +33,14 @@ pub fn css(style: Style) -> String {
     if style.has(Style::ITALIC) {
         css += "font-style:italic;";
     }
-    css + match (style.has(Style::UNDERLINE), style.has(Style::STRIKE)) {
-        (true, true) => "text-decoration:underline line-through;",
-        (true, false) => "text-decoration:underline;",
-        (false, true) => "text-decoration:line-through;",
-        (false, false) => "",
+
+    let decorations = [(Style::UNDERLINE, "underline"), (Style::STRIKE, "line-through")];
+    let used = decorations.into_iter().filter(|(attribute, _)| style.has(*attribute));
+    let lines: Vec<&str> = used.map(|(_, line)| line).collect();
+    if !lines.is_empty() {
+        css += &format!("text-decoration:{};", lines.join(" "));
     }
+    css
 }
 
 fn colors(style: Style) -> String {
@@ -76,6 +78,7 @@ fn colors(style: Style) -> String {
     }
 }
 
+/// Looks a color up in xterm's palette: 16 ANSI colors, a cube of 6×6×6, and 24 grays.
 fn rgb(color: Color) -> Rgb {
     const CUBE_LEVELS: [u8; 6] = [0, 95, 135, 175, 215, 255];
 
@@ -115,6 +118,7 @@ fn contrast(first: Rgb, second: Rgb) -> f32 {
     ratio.max(ratio.recip())
 }
 
+/// Returns the relative luminance as WCAG 2 defines it.
 fn luminance(color: Rgb) -> f32 {
     let [red, green, blue] = color.map(|channel| match f32::from(channel) / 255.0 {
         level @ ..=0.04045 => level / 12.92,

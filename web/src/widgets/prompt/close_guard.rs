@@ -22,6 +22,7 @@ const RELEASE_GRACE_MS: f64 = 300.0;
 #[hook]
 pub fn use_close_guard(bus: &Bus) {
     let armed_until_ms = use_memo((), |()| Cell::new(0.0));
+
     {
         let armed_until_ms = armed_until_ms.clone();
         use_window_capture("keydown", move |event| {
@@ -42,6 +43,7 @@ pub fn use_close_guard(bus: &Bus) {
             }
         }
     };
+
     // The browser's question, or another tab, can swallow the `keyup`.
     use_window_capture("keyup", release.clone());
     use_window_capture("pointerdown", release.clone());

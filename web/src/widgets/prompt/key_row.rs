@@ -1,7 +1,6 @@
 //! The keys that an on-screen keyboard lacks or hides, for the terminal and the editor.
 
 use i18n::t;
-use js_sys::Reflect;
 use serde::Serialize;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -10,6 +9,7 @@ use yew::prelude::*;
 use super::field::simulate;
 use crate::page::use_language;
 use crate::platform::dom;
+use crate::platform::js::property;
 
 const PUNCTUATION: [&str; 21] = [
     "-", "/", "|", ":", "=", ".", "'", "\"", "$", "~", "_", "*", ">", "<", "&", "!", "\\", "{",
@@ -62,7 +62,6 @@ fn press(key: &'static str, ctrl_key: bool) {
 /// Returns the element with the focus, also inside the editor's shadow DOM.
 fn focused_element() -> Option<Element> {
     let outer = dom::document()?.active_element()?;
-    let shadow_root = Reflect::get(&outer, &"shadowRoot".into());
-    let inner = shadow_root.and_then(|root| Reflect::get(&root, &"activeElement".into()));
-    Some(inner.and_then(JsCast::dyn_into).unwrap_or(outer))
+    let inner = property(&property(&outer, "shadowRoot"), "activeElement");
+    Some(inner.dyn_into().unwrap_or(outer))
 }

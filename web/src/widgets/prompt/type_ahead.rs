@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::field::{forward, insert_text, simulate};
 use crate::operations::import::text_of;
-use crate::platform::dom::found;
+use crate::platform::dom::{found, matches_selector};
 use crate::platform::focus::{awaited_focus, focus_now};
 use crate::platform::keys::is_typing;
 use crate::platform::window_events::{use_window_capture, use_window_event};
@@ -23,6 +23,7 @@ enum HeldInput {
 #[hook]
 pub fn use_type_ahead() {
     let held = use_mut_ref(Vec::new);
+
     {
         let held = held.clone();
         use_window_capture("keydown", move |event| {
@@ -40,6 +41,7 @@ pub fn use_type_ahead() {
             }
         });
     }
+
     {
         let held = held.clone();
         use_window_capture("paste", move |event| {
@@ -56,7 +58,7 @@ pub fn use_type_ahead() {
     use_window_event("focusin", move |event| {
         let inputs = held.take();
         let target: Element = event.target_unchecked_into();
-        if PROMPTS.iter().any(|prompt| target.matches(prompt).unwrap_or(false)) {
+        if PROMPTS.iter().any(|prompt| matches_selector(&target, prompt)) {
             for input in inputs {
                 match input {
                     HeldInput::Key(key) => simulate(&key, &target),

@@ -4,7 +4,7 @@ use gloo_timers::callback::Interval;
 use i18n::t;
 use yew::prelude::*;
 
-use super::{announce_end, time_left};
+use super::{TICK_MS, announce_end, time_left};
 use crate::operations::saved_exam;
 use crate::page::Bus;
 
@@ -31,7 +31,7 @@ pub fn ExamBanner(props: &ExamBannerProps) -> Html {
             }
             render.force_update();
         };
-        let ticks = is_running.then(|| Interval::new(1_000, tick));
+        let ticks = is_running.then(|| Interval::new(TICK_MS, tick));
         move || drop(ticks)
     });
 

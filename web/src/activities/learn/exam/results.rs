@@ -67,15 +67,19 @@ pub fn Results(props: &ResultsProps) -> Html {
         .navigation
         .as_ref()
         .map(|navigation| navigation_bar(navigation, exam, missed.clone(), &bus));
+
+    // The task that has cost the most points comes first.
     missed.sort_by_key(|index| {
         std::cmp::Reverse(tasks[*index].weight * (100 - tasks[*index].percent))
     });
 
     let began = exam.began;
-    let chosen = SELECTED.get().filter(|(of, _)| *of == began).map(|(_, index)| index);
+    let chosen =
+        SELECTED.get().filter(|(exam_began, _)| *exam_began == began).map(|(_, index)| index);
     let selected = chosen.or(missed.first().copied()).unwrap_or(0);
     let row = |&index: &usize| {
-        let (task, render) = (&tasks[index], render.clone());
+        let task = &tasks[index];
+        let render = render.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             SELECTED.set(Some((began, index)));
             render.force_update();
@@ -121,9 +125,9 @@ fn use_grading(props: &ResultsProps, bus: &Bus) -> Option<Rc<ExamResults>> {
 
     let send = bus.send.clone();
     use_effect_with((exam.began, graded, bus.language.clone()), move |(_, graded, language)| {
-        let is_translated = LANGUAGE.replace(language.clone()) == *language;
+        let is_same_language = LANGUAGE.replace(language.clone()) == *language;
         match graded {
-            Some(graded) if is_translated => saved_exam::save(graded),
+            Some(graded) if is_same_language => saved_exam::save(graded),
             _ => send.emit(Command::Class(ClassCommand::GradeExam {
                 exam: exam.to_string(),
                 runs: saved_exam::final_runs(&exam),
@@ -131,6 +135,7 @@ fn use_grading(props: &ResultsProps, bus: &Bus) -> Option<Rc<ExamResults>> {
             })),
         }
     });
+
     // The button that ended the exam has disappeared with the focus.
     use_effect_with(results.is_some(), |has_results| {
         if *has_results && found("body:not(:focus-within)").is_some() {
@@ -143,10 +148,11 @@ fn use_grading(props: &ResultsProps, bus: &Bus) -> Option<Rc<ExamResults>> {
 fn navigation_bar(navigation: &TaskNavigation, exam: &Exam, missed: Vec<usize>, bus: &Bus) -> Html {
     let link = |label: &str, target: &Callback<()>| {
         let target = target.clone();
-        button(label.into(), "button", None, Box::new(move || target.emit(())))
+        button(label.into(), "button", None, move || target.emit(()))
     };
     let count = missed.len();
-    let (exam, bus) = (exam.clone(), bus.clone());
+    let exam = exam.clone();
+    let bus = bus.clone();
     let retry = move || saved_exam::begin_retry(&exam, &missed, &bus);
 
     html! {
@@ -160,7 +166,7 @@ fn navigation_bar(navigation: &TaskNavigation, exam: &Exam, missed: Vec<usize>, 
             </nav>
             { link(t!("web-results-new"), &navigation.setup) }
             if count > 0 {
-                { button(t!("web-results-retry-missed", count), "button soft", None, Box::new(retry)) }
+                { button(t!("web-results-retry-missed", count), "button soft", None, retry) }
             }
         </div>
     }
@@ -205,6 +211,7 @@ fn details(task: &TaskResult, index: usize, shows_solution: bool) -> Html {
             <div class="prose">{ for blocks.iter().map(prose::block) }</div>
         }
     };
+
     html! {
         <div class="exam-task" tabindex="0" role="region" aria-label={task.title.clone()}>
             <p>
@@ -241,6 +248,7 @@ fn check_row(check: &CheckResult) -> Html {
         "" => t!("web-results-not-recorded"),
         actual => actual,
     };
+
     html! {
         <tr class={classes!((!check.passed).then_some("missed"))}>
             <th scope="row">
@@ -266,7 +274,8 @@ fn task_actions(
     let visit = bus.visit.clone();
     let open = move || visit.emit(Some(guest.clone()));
 
-    let (listed, bus) = (exam.tasks[index].clone(), bus.clone());
+    let listed = exam.tasks[index].clone();
+    let bus = bus.clone();
     let retry = move || saved_exam::practice(&listed, &bus);
 
     let shows_solution = **solution_of == Some(index);
@@ -276,10 +285,10 @@ fn task_actions(
     html! {
         <p class="row">
             if !task.link.is_empty() {
-                { button(t!("web-results-open").into(), "button primary", None, Box::new(open)) }
+                { button(t!("web-results-open").into(), "button primary", None, open) }
             }
-            { button(t!("web-results-retry").into(), "button outlined", None, Box::new(retry)) }
-            { button(t!("web-lesson-solution").into(), "button", Some(shows_solution), Box::new(toggle)) }
+            { button(t!("web-results-retry").into(), "button outlined", None, retry) }
+            { button(t!("web-lesson-solution").into(), "button", Some(shows_solution), toggle) }
             if !task.review.is_empty() {
                 <a class="button" href={format!("{}{}", location::LESSON, task.review)}>{ t!("web-exam-review") }</a>
             }

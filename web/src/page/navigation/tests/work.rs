@@ -57,17 +57,19 @@ impl Tab {
     /// Enters a command that never ends, which prints or stays silent.
     pub(super) fn start_command(&mut self, prints: bool) {
         let is_saving = self.booting.is_empty() && self.page.allowed().saving;
-        let Some(run) = self.open_run.clone().filter(|_| is_saving) else { return };
+        if !is_saving {
+            return;
+        }
+        let Some(run) = self.open_run.clone() else { return };
 
         let id = self.work.next_command_id();
         let line = format!("loop {}", id % 2);
         self.act(Action::Terminal(TerminalAction::Run { id, line: line.clone() }));
         if prints {
-            let (text, mentions) = ("tick\n".into(), Vec::new());
             let printed = TerminalMessage::Printed {
                 id,
-                text,
-                mentions,
+                text: "tick\n".into(),
+                mentions: Vec::new(),
                 fresh: false,
                 reads: None,
                 code: None,
@@ -97,7 +99,7 @@ impl Tab {
 
     /// Presses the warning's button.
     pub(super) fn download(&mut self) {
-        let button = self.page.saving_warning().and_then(|warning| warning.back);
+        let button = self.page.saving_warning().and_then(|warning| warning.button);
         let Some(NoticeAction::SaveFile { id, is_in_worker }) = button else { return };
 
         assert!(!is_in_worker || self.open_run.as_ref() == Some(&id), "the worker lacks {id}");
@@ -163,7 +165,7 @@ impl Tab {
     pub(super) fn check_saving(&self) {
         let work = &self.work;
         if let Some(notice) = &self.page.toasts.notice
-            && let Some(NoticeAction::To(id)) = &notice.back
+            && let Some(NoticeAction::Return(id)) = &notice.button
             && notice.text == t!("web-notice-previous-saved")
         {
             assert!(work.is_stored(id), "a reload would lose the changes of {id:?}");

@@ -15,17 +15,23 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::highlight::{MARKER_HEIGHT, half_width, middle};
-use crate::platform::dom::now_ms;
+use crate::platform::dom::{matches_media, now_ms};
 
 /// The maximum number of simultaneous animations. More would blur together, and each needs a
 /// compositor layer.
 const DOTS_MAX: usize = 24;
+/// How long a dot takes from one item to the next.
 const LEG_MS: f64 = 420.0;
 /// The duration of a label's animation, long enough for the label to be read.
 const MARKER_MS: f64 = 1300.0;
+/// How long a label or a dot stays if it doesn't move.
 const STILL_MS: f64 = 1200.0;
 /// The distance between checks of whether a path is behind another shape.
 const STRIDE: f64 = 8.0;
+/// The least space between two labels that stand side by side.
+const MARKER_GAP: f64 = 4.0;
+/// The size of a label's text, which is its `em`, at a zoom of 1.
+const MARKER_FONT_SIZE: f64 = 12.0;
 
 /// Properties of [`Animations`].
 #[derive(Clone, PartialEq, Properties)]
@@ -45,34 +51,38 @@ pub struct AnimationsProps {
 pub fn Animations(props: &AnimationsProps) -> Html {
     let layer = use_node_ref();
     let running = use_mut_ref(Vec::new);
+
     {
         // After a resize, the paths of the running animations no longer match the diagram.
         let layer = layer.clone();
-        use_effect_with(
-            (props.scene.w as u32, props.scene.h as u32, (props.zoom * 100.0) as u32),
-            move |_| {
-                move || {
-                    if let Some(layer) = layer.cast::<Element>() {
-                        layer.set_inner_html("");
-                    }
+        let size = (props.scene.w as u32, props.scene.h as u32, (props.zoom * 100.0) as u32);
+        use_effect_with(size, move |_| {
+            move || {
+                if let Some(layer) = layer.cast::<Element>() {
+                    layer.set_inner_html("");
                 }
-            },
-        );
+            }
+        });
     }
+
     {
-        let (running, scene) = (running.clone(), props.scene.clone());
+        let running = running.clone();
+        let scene = props.scene.clone();
         use_effect_with(Rc::as_ptr(&scene), move |_| {
             remove_stranded(&mut running.borrow_mut(), &scene);
         });
     }
+
     {
-        let (layer, props) = (layer.clone(), props.clone());
+        let layer = layer.clone();
+        let props = props.clone();
         use_effect_with(props.beat, move |_| {
             if let Some(layer) = layer.cast::<Element>() {
                 start(&mut running.borrow_mut(), &layer, &props);
             }
         });
     }
+
     // Children are sized in `em`, because a layer scaled by a transform would be repainted on every
     // frame.
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
@@ -80,9 +90,9 @@ pub fn Animations(props: &AnimationsProps) -> Html {
     html! { <div class="travel" aria-hidden="true" {style} ref={layer}></div> }
 }
 
-/// A running animation and its end time, in page milliseconds.
+/// A label or a dot on its way.
 struct Animation {
-    until: f64,
+    ends_at_ms: f64,
     /// The label's position, or `None` for a dot.
     marker: Option<WriteMarker>,
     element: Element,
@@ -102,7 +112,7 @@ fn remove_stranded(running: &mut Vec<Animation>, scene: &Scene) {
     let now = now_ms();
     running.retain(|animation| {
         let has_route = || scene.route(&animation.items).last() == animation.destination.as_ref();
-        let is_valid = animation.until > now && has_route();
+        let is_valid = animation.ends_at_ms > now && has_route();
         if !is_valid {
             animation.element.remove();
         }
@@ -110,62 +120,74 @@ fn remove_stranded(running: &mut Vec<Animation>, scene: &Scene) {
     });
 }
 
+/// Starts an animation for each pulse, as far as [`DOTS_MAX`] allows.
 fn start(running: &mut Vec<Animation>, layer: &Element, props: &AnimationsProps) {
-    let Some(window) = web_sys::window() else { return };
     let now = now_ms();
-    let still = prefers_less_motion(&window);
-    running.retain(|mover| mover.until > now);
+    let is_still = matches_media("(prefers-reduced-motion: reduce)");
+    running.retain(|animation| animation.ends_at_ms > now);
+
     for pulse in props.pulses.iter() {
         if running.len() >= DOTS_MAX {
             break;
         }
-        let path = props.scene.route(&pulse.path);
-        if path.len() < 2 {
+        let route = props.scene.route(&pulse.path);
+        if route.len() < 2 {
             continue;
         }
-        let destination = path.last().copied();
-        // A label travels only the first leg of the path. If it would overlap another label, use a
-        // dot.
+        let destination = route.last().copied();
+
+        // A label travels only the first leg of the route, in a vertical line.
         let leg = props.scene.route(&pulse.path[..2]);
-        let marker = (!pulse.word.is_empty() && leg.len() > 1).then(|| {
-            let half = half_width(&pulse.word);
-            let (x, y) = middle(&leg);
-            WriteMarker { half, x: props.scene.beside(x, half), y }
-        });
-        let mut others = running.iter().filter_map(|mover| mover.marker.as_ref());
-        let marker = marker.filter(|marker| !others.any(|other| other.covers(marker)));
-        let path: Vec<(f64, f64)> = match &marker {
+        let marker = place_marker(&pulse.word, &leg, &props.scene, running);
+        let path = match &marker {
             Some(marker) => leg.iter().map(|(_, y)| (marker.x, *y)).collect(),
-            None => path,
+            None => route,
         };
-        let span = match &marker {
-            _ if still => STILL_MS,
+        let duration_ms = match &marker {
+            _ if is_still => STILL_MS,
             Some(_) => MARKER_MS,
             None => LEG_MS * (pulse.path.len() - 1) as f64,
         };
+
         let keyframes = keyframes(&path, |at| props.scene.is_covered(at));
-        let places: Vec<String> = keyframes.iter().map(|step| place(step.at, props.zoom)).collect();
-        let end = places.last().map_or("none", String::as_str);
-        let Ok(element) = mover(layer, pulse, marker.as_ref(), end) else { continue };
-        if !still {
+        let transforms: Vec<_> =
+            keyframes.iter().map(|keyframe| transform(keyframe.at, props.zoom)).collect();
+        let end = transforms.last().map_or("none", String::as_str);
+        let Ok(element) = create_element(layer, pulse, marker.as_ref(), end) else { continue };
+        if !is_still {
             // If animating fails, the element just appears at the end of its path.
-            let _ = travel(&element, &keyframes, &places, span);
+            let _ = animate(&element, &keyframes, &transforms, duration_ms);
         }
-        let items = pulse.path.clone();
+
         running.push(Animation {
-            until: now + span,
+            ends_at_ms: now + duration_ms,
             marker,
             element: element.clone(),
-            items,
+            items: pulse.path.clone(),
             destination,
         });
-        Timeout::new(span as u32, move || element.remove()).forget();
+        Timeout::new(duration_ms as u32, move || element.remove()).forget();
     }
 }
 
-fn prefers_less_motion(window: &web_sys::Window) -> bool {
-    let query = window.match_media("(prefers-reduced-motion: reduce)");
-    query.ok().flatten().is_some_and(|query| query.matches())
+/// Returns where a pulse's label goes. Without a word, or if the label would overlap another, the
+/// pulse is a dot.
+fn place_marker(
+    word: &str,
+    leg: &[(f64, f64)],
+    scene: &Scene,
+    running: &[Animation],
+) -> Option<WriteMarker> {
+    if word.is_empty() || leg.len() < 2 {
+        return None;
+    }
+
+    let half = half_width(word);
+    let (x, y) = middle(leg);
+    let marker = WriteMarker { half, x: scene.beside(x, half), y };
+
+    let mut others = running.iter().filter_map(|animation| animation.marker.as_ref());
+    if others.any(|other| other.covers(&marker)) { None } else { Some(marker) }
 }
 
 /// A moving label's position at the middle of its path, and half its width.
@@ -177,13 +199,13 @@ struct WriteMarker {
 
 impl WriteMarker {
     fn covers(&self, other: &WriteMarker) -> bool {
-        (self.x - other.x).abs() < self.half + other.half + 4.0
+        (self.x - other.x).abs() < self.half + other.half + MARKER_GAP
             && (self.y - other.y).abs() < 2.0 * MARKER_HEIGHT
     }
 }
 
 /// Creates the element for a label or dot, positioned at the end of its path.
-fn mover(
+fn create_element(
     layer: &Element,
     pulse: &Pulse,
     marker: Option<&WriteMarker>,
@@ -191,6 +213,7 @@ fn mover(
 ) -> Result<Element, JsValue> {
     let document = layer.owner_document().ok_or("no document")?;
     let element = document.create_element("span")?;
+
     let class = match (marker, pulse.tone) {
         (Some(_), _) => "ticket",
         (None, Tone::Write) => "tone-write",
@@ -200,9 +223,11 @@ fn mover(
     };
     let many = if marker.is_none() && pulse.count > 1 { " many" } else { "" };
     element.set_attribute("class", &format!("{class}{many}"))?;
+
     let mut style = format!("transform: {end}");
     if let Some(WriteMarker { half, .. }) = marker {
-        style.push_str(&format!("; left: {:.2}em; width: {:.2}em", -half / 12.0, half / 6.0));
+        let half_em = half / MARKER_FONT_SIZE;
+        style.push_str(&format!("; left: {:.2}em; width: {:.2}em", -half_em, 2.0 * half_em));
         element.set_text_content(Some(&pulse.word));
     }
     element.set_attribute("style", &style)?;
@@ -224,10 +249,11 @@ struct Keyframe {
 /// doesn't change.
 fn keyframes(path: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<Keyframe> {
     let length = |pair: &[(f64, f64)]| (pair[0].0 - pair[1].0).hypot(pair[0].1 - pair[1].1);
-    let whole: f64 = path.windows(2).map(length).sum();
+    let total_length: f64 = path.windows(2).map(length).sum();
     let step = |share: f64, at| Keyframe { share, at, covered: covered(at) };
+
     let mut keyframes: Vec<Keyframe> = path.first().map(|at| step(0.0, *at)).into_iter().collect();
-    let mut done = 0.0;
+    let mut distance = 0.0;
     for pair in path.windows(2).filter(|pair| length(pair) > 0.0) {
         let leg = length(pair);
         let strides = (leg / STRIDE).ceil();
@@ -235,7 +261,8 @@ fn keyframes(path: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<K
         for stride in 1..=strides as u32 {
             let part = f64::from(stride) / strides;
             let at = along(pair, part).unwrap_or(pair[1]);
-            let next = step(((done + leg * part) / whole).min(1.0), at);
+            let next = step(((distance + leg * part) / total_length).min(1.0), at);
+
             // Add keyframes only where the visibility changes or the path turns.
             if keyframes.last().is_some_and(|last| last.covered != next.covered) {
                 keyframes.extend(last.take());
@@ -245,38 +272,36 @@ fn keyframes(path: &[(f64, f64)], covered: impl Fn((f64, f64)) -> bool) -> Vec<K
             }
         }
         keyframes.extend(last);
-        done += leg;
+        distance += leg;
     }
     keyframes
 }
 
 /// Calls `Element.animate` by reflection, because web-sys has it only behind an unstable flag.
-fn travel(
+fn animate(
     element: &Element,
     keyframes: &[Keyframe],
-    places: &[String],
-    span: f64,
+    transforms: &[String],
+    duration_ms: f64,
 ) -> Result<(), JsValue> {
     let list = |value: fn(&Keyframe) -> f64| -> Array {
         keyframes.iter().map(|step| JsValue::from(value(step))).collect()
     };
     let frames = Object::new();
     Reflect::set(&frames, &"offset".into(), &list(|step| step.share))?;
-    Reflect::set(
-        &frames,
-        &"transform".into(),
-        &places.iter().map(JsValue::from).collect::<Array>(),
-    )?;
+    let transforms: Array = transforms.iter().map(JsValue::from).collect();
+    Reflect::set(&frames, &"transform".into(), &transforms)?;
     if keyframes.iter().any(|step| step.covered) {
-        let seen = list(|step| if step.covered { 0.0 } else { 1.0 });
-        Reflect::set(&frames, &"opacity".into(), &seen)?;
+        let values = list(|step| if step.covered { 0.0 } else { 1.0 });
+        Reflect::set(&frames, &"opacity".into(), &values)?;
     }
+
     let animate: Function = Reflect::get(element, &"animate".into())?.dyn_into()?;
-    animate.call2(element, &frames, &span.into()).map(|_| ())
+    animate.call2(element, &frames, &duration_ms.into()).map(|_| ())
 }
 
 /// Converts a diagram position to a CSS transform in the animation layer.
-fn place((x, y): (f64, f64), zoom: f64) -> String {
+fn transform((x, y): (f64, f64), zoom: f64) -> String {
     format!("translate({:.1}px, {:.1}px)", x * zoom, (y - TOP) * zoom)
 }
 
@@ -286,9 +311,9 @@ mod tests {
 
     fn check(path: &[(f64, f64)], covered: fn((f64, f64)) -> bool, want: &[(f64, f64, bool)]) {
         let keyframes = keyframes(path, covered);
-        let seen: Vec<_> =
+        let values: Vec<_> =
             keyframes.iter().map(|step| (step.share, step.at.0, step.covered)).collect();
-        assert_eq!(seen, want);
+        assert_eq!(values, want);
     }
 
     #[test]

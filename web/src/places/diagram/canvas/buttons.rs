@@ -17,10 +17,10 @@ use crate::platform::focus::{DIAGRAM, focus};
 pub fn drawn_buttons(scene: &Scene, help: &[Help], has_table: bool, bus: &Bus) -> Html {
     let lines = scene.figures().filter_map(|figure| figure.run.as_ref());
     let commands = lines.filter_map(|line| help.iter().find(|help| help.line == *line));
-    let mut buttons: Vec<_> = commands.map(|help| command(help, bus)).collect();
+    let mut buttons: Vec<_> = commands.map(|help| command_button(help, bus)).collect();
     if has_table {
         let overflows = scene.figures().filter_map(|figure| figure.overflow.as_ref());
-        buttons.extend(overflows.map(|it| overflow(it, bus)));
+        buttons.extend(overflows.map(|overflow| overflow_button(overflow, bus)));
     }
 
     let item = |(at, (label, onclick)): (usize, Button)| {
@@ -36,7 +36,7 @@ pub fn drawn_buttons(scene: &Scene, help: &[Help], has_table: bool, bus: &Bus) -
 /// A label, and what a click does.
 type Button = (String, Callback<MouseEvent>);
 
-fn command(help: &Help, bus: &Bus) -> Button {
+fn command_button(help: &Help, bus: &Bus) -> Button {
     let line = help.line.clone();
     let onclick = bus.run.reform(move |_| {
         // A fix makes its own button disappear, and the focus would be lost with it.
@@ -46,17 +46,13 @@ fn command(help: &Help, bus: &Bus) -> Button {
     (help.label.clone(), onclick)
 }
 
-fn overflow(overflow: &Overflow, bus: &Bus) -> Button {
-    let (bus, Overflow { hidden, listing, .. }) = (bus.clone(), overflow.clone());
+fn overflow_button(overflow: &Overflow, bus: &Bus) -> Button {
+    let Overflow { hidden, listing, .. } = overflow.clone();
     let label = [&listing.kind, &listing.namespace, &listing.selector, &listing.filter];
     let label = label.map(String::as_str).join(" ");
     let label = t!("web-resources-overflow", hidden, listing = label.trim_end());
 
-    let onclick = Callback::from(move |_| {
-        resources::open(
-            &bus,
-            Action::DiagramArea(DiagramAreaAction::Resources(Some(listing.clone()))),
-        )
-    });
+    let action = Action::DiagramArea(DiagramAreaAction::Resources(Some(listing)));
+    let onclick = bus.callback(move |bus, _| resources::open(bus, action.clone()));
     (label, onclick)
 }

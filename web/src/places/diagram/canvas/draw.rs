@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use diagram::diagrams::TOP;
-use diagram::{CHIPS, DEFS, Figure, Part, Scene, markup};
+use diagram::{CHIPS, DEFS, Figure, Part, Scene, Shape, markup};
 use gloo_timers::callback::Timeout;
 use protocol::{Item, Key};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -25,6 +25,9 @@ const LEAVE_MS: u32 = 240;
 /// If more objects than this leave at once, they disappear without fading.
 const LEAVING_MAX: usize = 24;
 
+/// The space between an item and its outline.
+pub const RING_GAP: f64 = 3.5;
+
 /// Properties of [`Drawing`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DrawingProps {
@@ -38,7 +41,7 @@ pub struct DrawingProps {
     pub run: Callback<String>,
     /// Called when an item is double-clicked.
     #[prop_or_default]
-    pub closer: Option<Callback<()>>,
+    pub open: Option<Callback<()>>,
 }
 
 /// Renders a scene, with outlines around the selected item and those connected to it.
@@ -47,8 +50,10 @@ pub fn Drawing(props: &DrawingProps) -> Html {
     let scene = &props.scene;
     let layer = use_node_ref();
     let dom = use_mut_ref(SceneDom::default);
+
     {
-        let (layer, dom) = (layer.clone(), dom.clone());
+        let layer = layer.clone();
+        let dom = dom.clone();
         use_effect_with(scene.clone(), move |scene| {
             if let Some(layer) = layer.cast::<Element>() {
                 // If a DOM call fails, the diagram goes stale, but the object tree stays current.
@@ -56,48 +61,57 @@ pub fn Drawing(props: &DrawingProps) -> Html {
             }
         });
     }
+
     let onpointerover = {
         let scene = scene.clone();
         Callback::from(move |event: PointerEvent| {
-            let Some(hit) = hit(&event) else { return };
-            let figure = hit.get_attribute("data-key").and_then(|key| scene.figure(&key).cloned());
+            let Some(element) = target_figure(&event) else { return };
+            let figure =
+                element.get_attribute("data-key").and_then(|key| scene.figure(&key).cloned());
             if let Some(item) = figure.and_then(|figure| figure.item.clone()) {
                 // A failure only means that there is no tooltip.
-                let _ = set_tooltip(&hit, &hover(&item));
+                let _ = set_tooltip(&element, &tooltip(&item));
             }
         })
     };
+
     let bus = use_context::<Bus>();
     let onclick = {
-        let (select, run) = (props.select.clone(), props.run.clone());
-        let (scene, closer) = (scene.clone(), props.closer.clone());
+        let select = props.select.clone();
+        let run = props.run.clone();
+        let scene = scene.clone();
+        let open = props.open.clone();
         Callback::from(move |event: MouseEvent| {
-            let take = |key: Key| {
+            let activate = |key: Key| {
                 select.emit(key);
                 if event.detail() == 2
-                    && let Some(closer) = &closer
+                    && let Some(open) = &open
                 {
-                    closer.emit(());
+                    open.emit(());
                 }
             };
             if let Some((key, _)) = batched_item_at(&scene, &event) {
-                return take(key);
+                return activate(key);
             }
-            let Some(hit) = hit(&event) else { return };
+
+            let Some(element) = target_figure(&event) else { return };
             event.stop_propagation();
-            let listing = dom.borrow().listing_of(&hit);
-            if let (Some(bus), Some(_)) = (&bus, &listing) {
+            let listing = dom.borrow().listing_of(&element);
+            if let Some(bus) = &bus
+                && listing.is_some()
+            {
                 return bus.act.emit(Action::DiagramArea(DiagramAreaAction::Resources(listing)));
             }
-            match (hit.get_attribute("data-run"), hit.get_attribute("data-key")) {
+            match (element.get_attribute("data-run"), element.get_attribute("data-key")) {
                 (Some(line), _) => run.emit(line),
-                (None, Some(key)) => take(key),
+                (None, Some(key)) => activate(key),
                 (None, None) => {}
             }
         })
     };
     use_scroll_into_view(layer.clone(), props.selected.clone());
     let onpointermove = batched_tooltip(scene.clone());
+
     let selected = props.selected.as_deref();
     let chosen = selected.and_then(|key| scene.figure(key));
     let edges = scene.figures().filter(|figure| is_connected(scene, selected, figure));
@@ -134,42 +148,46 @@ fn use_scroll_into_view(layer: NodeRef, selected: Option<Key>) {
 fn batched_item_at(scene: &Scene, event: &MouseEvent) -> Option<(Key, String)> {
     let target = event.target_dyn_into::<Element>()?;
     let point = || {
-        let room = target.closest("svg").ok()??.get_bounding_client_rect();
-        let (x, y) =
-            (f64::from(event.client_x()) - room.left(), f64::from(event.client_y()) - room.top());
-        let scale = scene.w / room.width();
+        let bounds = target.closest("svg").ok()??.get_bounding_client_rect();
+        let x = f64::from(event.client_x()) - bounds.left();
+        let y = f64::from(event.client_y()) - bounds.top();
+        let scale = scene.w / bounds.width();
         Some((x * scale, y * scale + TOP))
     };
     if target.get_attribute("class").is_some_and(|class| class.starts_with(CHIPS)) {
         let (x, y) = point()?;
         let item = scene.chip_at(x, y)?.item.as_ref()?;
-        return Some((item.key.clone(), hover(item)));
+        return Some((item.key.clone(), tooltip(item)));
     }
-    let (cells, (x, y)) = (scene.cells.as_ref()?, point()?);
+
+    let cells = scene.cells.as_ref()?;
+    let (x, y) = point()?;
     cells.at(x, y).map(|cell| (cell.key.into(), cell.name().into()))
 }
 
 /// Returns a pointer handler that sets the tooltip for items that have no DOM element.
 fn batched_tooltip(scene: Rc<Scene>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
-        if let Some((_, words)) = batched_item_at(&scene, &event) {
+        if let Some((_, text)) = batched_item_at(&scene, &event) {
             // A failure only means that there is no tooltip.
-            let _ = set_tooltip(&event.target_unchecked_into(), &words);
+            let _ = set_tooltip(&event.target_unchecked_into(), &text);
         }
     })
 }
 
 fn ring_of_cell(scene: &Scene, key: &str) -> Option<Html> {
     let cells = scene.cells.as_ref()?;
-    let (cell, side) = (cells.of(key)?, n(cells.pitch + 3.0));
-    Some(
-        html! { <rect class="ring" x={n(cell.x - 2.0)} y={n(cell.y - 2.0)} width={&side} height={&side} rx="2" /> },
-    )
+    let cell = cells.of(key)?;
+    let side = svg_length(cells.pitch + 3.0);
+
+    Some(html! {
+        <rect class="ring" x={svg_length(cell.x - 2.0)} y={svg_length(cell.y - 2.0)} width={&side} height={&side} rx="2" />
+    })
 }
 
 /// Returns the element of the item or button under the pointer.
-fn hit(event: &Event) -> Option<Element> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(".figure").ok()?
+fn target_figure(event: &Event) -> Option<Element> {
+    event.target_dyn_into::<Element>()?.closest(".figure").ok()?
 }
 
 /// Sets an element's `<title>` tooltip. Called only on hover, because tooltips change more often
@@ -215,14 +233,16 @@ impl SceneDom {
     /// Updates the layer to show `parts`.
     fn draw(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
         let is_rearranged =
-            !self.drawn.iter().map(|drawn| name(&drawn.part)).eq(parts.iter().map(name));
+            !self.drawn.iter().map(|drawn| identity(&drawn.part)).eq(parts.iter().map(identity));
         if is_rearranged {
             self.arrange(layer, parts)?;
         }
-        let has_moved = self.drawn.iter().zip(parts).any(|pair| match (&pair.0.part, pair.1) {
-            (Part::Figure(was), Part::Figure(is)) => (was.x, was.y) != (is.x, is.y),
-            _ => false,
-        });
+
+        let has_moved =
+            self.drawn.iter().zip(parts).any(|(drawn, part)| match (&drawn.part, part) {
+                (Part::Figure(old), Part::Figure(new)) => (old.x, old.y) != (new.x, new.y),
+                _ => false,
+            });
         let is_sliding = has_moved && layer.closest(".slides:not(.batched)")?.is_some();
         if is_sliding && is_rearranged {
             // An element that changed its place in the DOM slides only from a computed position.
@@ -234,18 +254,20 @@ impl SceneDom {
 
     /// Adds, removes and reorders elements until there is exactly one per scene part.
     fn arrange(&mut self, layer: &Element, parts: &[Part]) -> Result<(), JsValue> {
-        let (mut loose, mut figures) = (VecDeque::new(), BTreeMap::new());
+        let mut loose = VecDeque::new();
+        let mut figures = BTreeMap::new();
         for drawn in self.drawn.drain(..) {
-            let Some(name) = name(&drawn.part).map(str::to_owned) else {
+            let Some(name) = identity(&drawn.part).map(str::to_owned) else {
                 loose.push_back(drawn);
                 continue;
             };
-            if let Some(twin) = figures.insert(name, drawn) {
-                twin.element.remove();
+            if let Some(duplicate) = figures.insert(name, drawn) {
+                duplicate.element.remove();
             }
         }
+
         for part in parts {
-            let kept = match name(part) {
+            let kept = match identity(part) {
                 Some(name) => figures.remove(name),
                 None => loose.pop_front(),
             };
@@ -253,7 +275,9 @@ impl SceneDom {
             self.drawn.push(drawn);
         }
 
-        loose.iter().for_each(|gone| gone.element.remove());
+        for gone in loose {
+            gone.element.remove();
+        }
         let fades =
             figures.len() <= LEAVING_MAX && layer.closest(".slides:not(.batched)")?.is_some();
         for gone in figures.into_values() {
@@ -287,7 +311,7 @@ fn fade_out(element: Element, leaving: &Element) -> Result<(), JsValue> {
 }
 
 /// Returns the key that identifies a part across frames, or `None` for decoration.
-fn name(part: &Part) -> Option<&str> {
+fn identity(part: &Part) -> Option<&str> {
     match part {
         Part::Loose(_) => None,
         Part::Figure(figure) => figure.key().or(figure.run.as_deref()).or(Some("")),
@@ -301,7 +325,9 @@ impl RenderedPart {
         let element = document.create_element_ns(SVG, "g")?;
         if let Part::Figure(figure) = part {
             for (name, value) in [("data-key", figure.key()), ("data-run", figure.run.as_deref())] {
-                value.map_or(Ok(()), |value| element.set_attribute(name, value))?;
+                if let Some(value) = value {
+                    element.set_attribute(name, value)?;
+                }
             }
             place(&element, figure)?;
         }
@@ -314,26 +340,19 @@ impl RenderedPart {
         if self.content.is_some() && self.part == *part {
             return Ok(());
         }
-        if let (Part::Figure(was), Part::Figure(is)) = (&self.part, part)
-            && (was.x, was.y, &was.class) != (is.x, is.y, &is.class)
+        if let (Part::Figure(old), Part::Figure(new)) = (&self.part, part)
+            && (old.x, old.y, &old.class) != (new.x, new.y, &new.class)
         {
-            place(&self.element, is)?;
+            place(&self.element, new)?;
         }
-        let now = match (&self.part, part) {
-            (Part::Loose(was), Part::Loose(is)) if is_sliding => {
-                let mut all = String::new();
-                for shape in is.chunks(1) {
-                    all += if was.contains(&shape[0]) { "<g>" } else { "<g class=rerouted>" };
-                    all += &markup("", shape);
-                    all += "</g>";
-                }
-                all
-            }
+
+        let content_now = match (&self.part, part) {
+            (Part::Loose(old), Part::Loose(new)) if is_sliding => rerouted_markup(old, new),
             _ => content(part),
         };
-        if self.content.as_ref() != Some(&now) {
-            self.element.set_inner_html(&now);
-            self.content = Some(now);
+        if self.content.as_ref() != Some(&content_now) {
+            self.element.set_inner_html(&content_now);
+            self.content = Some(content_now);
         }
         self.part = part.clone();
         Ok(())
@@ -342,7 +361,10 @@ impl RenderedPart {
 
 fn place(element: &Element, figure: &Figure) -> Result<(), JsValue> {
     element.set_attribute("class", &format!("figure new {}", figure.class))?;
-    element.set_attribute("transform", &format!("translate({} {})", n(figure.x), n(figure.y)))
+    element.set_attribute(
+        "transform",
+        &format!("translate({} {})", svg_length(figure.x), svg_length(figure.y)),
+    )
 }
 
 /// Returns a part's SVG markup.
@@ -353,30 +375,44 @@ fn content(part: &Part) -> String {
     }
 }
 
+/// Returns the markup of lines and other decoration, with a class on each shape that is new.
+fn rerouted_markup(old: &[Shape], new: &[Shape]) -> String {
+    let mut groups = String::new();
+    for shape in new {
+        groups += if old.contains(shape) { "<g>" } else { "<g class=rerouted>" };
+        groups += &markup("", std::slice::from_ref(shape));
+        groups += "</g>";
+    }
+    groups
+}
+
 /// Returns whether an edge connects `figure` to the selected item.
 fn is_connected(scene: &Scene, selected: Option<&str>, figure: &Figure) -> bool {
     let (Some(key), Some(item)) = (selected, &figure.item) else { return false };
-    let to = |from: &Item, to: &str| from.edges.iter().any(|tie| tie.to == to);
-    item.key != key
-        && (to(item, key)
-            || scene.figure(key).is_some_and(|f| f.item.as_ref().is_some_and(|i| to(i, &item.key))))
+    if item.key == key {
+        return false;
+    }
+
+    let has_edge = |from: &Item, to: &str| from.edges.iter().any(|edge| edge.to == to);
+    let selected_item = || scene.figure(key)?.item.as_ref();
+    has_edge(item, key) || selected_item().is_some_and(|selected| has_edge(selected, &item.key))
 }
 
 /// Renders an outline around an item that matches its corner radius.
 fn ring(figure: &Figure, class: &'static str) -> Html {
-    const OUT: f64 = 3.5;
     html! {
         <rect key={format!("{class} {}", figure.key().unwrap_or_default())} {class}
-            x={n(figure.x - OUT)} y={n(figure.y - OUT)} width={n(figure.w + 2.0 * OUT)}
-            height={n(figure.h + 2.0 * OUT)} rx={n(figure.r + OUT)} />
+            x={svg_length(figure.x - RING_GAP)} y={svg_length(figure.y - RING_GAP)} width={svg_length(figure.w + 2.0 * RING_GAP)}
+            height={svg_length(figure.h + 2.0 * RING_GAP)} rx={svg_length(figure.r + RING_GAP)} />
     }
 }
 
-fn n(length: f64) -> AttrValue {
+/// Formats a length with at most one decimal.
+fn svg_length(length: f64) -> AttrValue {
     format!("{}", (length * 10.0).round() / 10.0).into()
 }
 
-fn hover(item: &Item) -> String {
+fn tooltip(item: &Item) -> String {
     let mut text = item.spoken.clone();
     if !status(&item.state).is_empty() {
         text.push_str(", ");

@@ -4,6 +4,7 @@ use i18n::t;
 use protocol::{Example, View};
 use yew::prelude::*;
 
+use super::keyboard::keep_activation_keys;
 use crate::page::{Action, Bus, DiagramAreaAction};
 
 /// Renders the card that takes the place of an empty diagram.
@@ -37,24 +38,17 @@ pub fn offer(view: View, example: &Example, bus: &Bus) -> Html {
 
 fn button(view: View, example: &Example, bus: &Bus) -> Html {
     let onclick = {
-        let (bus, example) = (bus.clone(), example.clone());
+        let bus = bus.clone();
+        let example = example.clone();
         move |_: MouseEvent| {
             bus.run.emit(example.command.clone());
-            bus.act.emit(Action::DiagramArea(DiagramAreaAction::FocusExample(
-                view,
-                example.focus.clone(),
-            )));
-        }
-    };
-    // The canvas has its own shortcuts for the keys that press a button.
-    let onkeydown = |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.stop_propagation();
+            let focus = DiagramAreaAction::FocusExample(view, example.focus.clone());
+            bus.act.emit(Action::DiagramArea(focus));
         }
     };
 
     html! {
-        <button type="button" class="primary" aria-describedby="example-description" {onclick} {onkeydown}>
+        <button type="button" class="primary" aria-describedby="example-description" {onclick} onkeydown={keep_activation_keys}>
             { t!("web-canvas-add-example") }
         </button>
     }

@@ -9,15 +9,17 @@ use web_sys::{Blob, HtmlCanvasElement, HtmlImageElement};
 use crate::gate::Cleared;
 use crate::gate::save::save_blob;
 use crate::kit::svg::svg_url;
-use crate::platform::dom;
+use crate::platform::dom::{self, root_element};
 
 /// PNG pixels per CSS pixel.
 const SCALE: f64 = 2.0;
 
 /// Returns the diagram as an SVG document in the current theme.
 pub fn picture(scene: &Scene, answer: &Answer) -> Export {
-    let root = dom::document().and_then(|d| d.document_element());
+    let root = root_element();
     let theme = root.and_then(|root| root.get_attribute("data-theme")).unwrap_or_default();
+
+    // The style sheet reads the theme from the root element.
     let start = format!("<svg data-theme=\"{theme}\" ");
     Export::Rendering {
         markup: svg(scene, answer, STYLE).replacen("<svg ", &start, 1),
@@ -31,7 +33,9 @@ pub fn save_png(name: &str, svg: &Cleared) -> Result<(), JsValue> {
     let document = dom::document().ok_or("no document")?;
     let image = HtmlImageElement::new()?;
     let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
-    let (name, drawn) = (format!("{name}.png"), image.clone());
+
+    let name = format!("{name}.png");
+    let drawn = image.clone();
     let ready = Closure::once_into_js(move || {
         // There is no caller left to report to, so a failure just produces no file.
         let _ = paint(&canvas, &drawn, name);
@@ -49,9 +53,11 @@ fn paint(
     let (w, h) = (f64::from(image.width()) * SCALE, f64::from(image.height()) * SCALE);
     canvas.set_width(w as u32);
     canvas.set_height(h as u32);
+
     let context = canvas.get_context("2d")?.ok_or("no canvas")?;
     let context: web_sys::CanvasRenderingContext2d = context.unchecked_into();
     context.draw_image_with_html_image_element_and_dw_and_dh(image, 0.0, 0.0, w, h)?;
+
     let done = Closure::once_into_js(move |blob: Option<Blob>| {
         if let Some(blob) = blob {
             let _ = save_blob(&name, &blob);

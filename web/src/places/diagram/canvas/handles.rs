@@ -20,6 +20,7 @@ use protocol::{Effect, HandleKind};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::keyboard::keep_activation_keys;
 use super::links;
 use crate::kit::svg::{position, to_pixels};
 use crate::page::{Action, Bus, Dialog, DialogAction};
@@ -89,7 +90,8 @@ pub fn Handles(props: &HandlesProps) -> Html {
         }
     });
 
-    let name = props.scene.name_area().filter(|_| props.has_find).map(|area| {
+    let name_area = if props.has_find { props.scene.name_area() } else { None };
+    let name = name_area.map(|area| {
         let act = bus.act.clone();
         let onclick = move |event: MouseEvent| {
             // A click that reaches the page closes every menu.
@@ -118,17 +120,11 @@ pub fn Handles(props: &HandlesProps) -> Html {
 fn visible_columns(layer: &NodeRef, all: Area) -> Area {
     match layer.cast::<Element>().and_then(|layer| layer.parent_element()) {
         Some(canvas) => {
-            let (x, w) = (f64::from(canvas.scroll_left()), f64::from(canvas.client_width()));
+            let x = f64::from(canvas.scroll_left());
+            let w = f64::from(canvas.client_width());
             Area { x, w: w.min(all.w), ..all }
         }
         None => all,
-    }
-}
-
-/// Keeps the canvas from reading Enter and Space as its own shortcuts.
-pub(super) fn keep_activation_keys(event: KeyboardEvent) {
-    if matches!(event.key().as_str(), "Enter" | " ") {
-        event.stop_propagation();
     }
 }
 

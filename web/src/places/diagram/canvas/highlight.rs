@@ -3,13 +3,18 @@
 use std::rc::Rc;
 
 use diagram::style::T13;
-use diagram::{Scene, along, width_of};
+use diagram::{Figure, Scene, along, width_of};
 use protocol::{Stop, Tone};
 use yew::prelude::*;
 
-/// The height of a hop's label. `PAD` is its horizontal padding.
+use super::draw::RING_GAP;
+
+/// The height of a hop's label.
 pub const MARKER_HEIGHT: f64 = 24.0;
-const PAD: f64 = 10.0;
+/// The space on each side of its text.
+const MARKER_PADDING: f64 = 10.0;
+/// The least space between it and the diagram's edge.
+const EDGE_MARGIN: f64 = 2.0;
 
 /// Properties of [`HopHighlight`].
 #[derive(Clone, PartialEq, Properties)]
@@ -25,41 +30,45 @@ pub struct HopHighlightProps {
 pub fn HopHighlight(props: &HopHighlightProps) -> Html {
     let Some(stop) = &props.stop else { return Html::default() };
     // A component's diagram shows the way itself.
-    let way = if stop.inside.is_some() { Vec::new() } else { props.scene.route(&stop.path) };
+    let route = if stop.inside.is_some() { Vec::new() } else { props.scene.route(&stop.path) };
     let tone = match stop.tone {
         Tone::Failed => "failed",
         Tone::Request => "request",
         Tone::Write | Tone::Watch => "",
     };
-    let d: String = way
-        .iter()
-        .enumerate()
-        .map(|(at, (x, y))| format!("{}{x:.1} {y:.1}", if at == 0 { "M" } else { "L" }))
-        .collect();
     let about = stop.about.as_deref().and_then(|key| props.scene.figure(key));
-    let about = about.map(|figure| {
-        let (x, y) = (figure.x - 3.5, figure.y - 3.5);
-        html! {
-            <rect class={classes!("about", tone)} x={format!("{x:.1}")} y={format!("{y:.1}")}
-                width={format!("{:.1}", figure.w + 7.0)} height={format!("{:.1}", figure.h + 7.0)} rx={format!("{:.1}", figure.r + 3.5)} />
-        }
-    });
+
     html! {
         <g class="hold" aria-hidden="true">
-            { about.unwrap_or_default() }
-            if way.len() > 1 {
-                <path class={classes!("lit", tone)} {d} />
+            { about.map(|figure| outline(figure, tone)).unwrap_or_default() }
+            if route.len() > 1 {
+                <path class={classes!("lit", tone)} d={path_data(&route)} />
                 if !stop.word.is_empty() {
-                    { marker(&props.scene, &stop.word, middle(&way)) }
+                    { marker(&props.scene, &stop.word, middle(&route)) }
                 }
             }
         </g>
     }
 }
 
+fn path_data(route: &[(f64, f64)]) -> String {
+    let points: Vec<String> = route.iter().map(|(x, y)| format!("{x:.1} {y:.1}")).collect();
+    format!("M{}", points.join("L"))
+}
+
+/// Renders the outline around the object that the hop affects.
+fn outline(figure: &Figure, tone: &'static str) -> Html {
+    let length = |length: f64| format!("{length:.1}");
+    html! {
+        <rect class={classes!("about", tone)} x={length(figure.x - RING_GAP)} y={length(figure.y - RING_GAP)}
+            width={length(figure.w + 2.0 * RING_GAP)} height={length(figure.h + 2.0 * RING_GAP)} rx={length(figure.r + RING_GAP)} />
+    }
+}
+
+/// Renders the label at a point, or as near to it as the diagram's edges allow.
 fn marker(scene: &Scene, word: &str, (x, y): (f64, f64)) -> Html {
     let half = half_width(word);
-    let x = within(scene, x, half);
+    let x = x.min(scene.w - half - EDGE_MARGIN).max(half + EDGE_MARGIN);
     html! {
         <g class="ticket" transform={format!("translate({x:.1} {y:.1})")}>
             <rect x={format!("{:.1}", -half)} y={format!("{}", -MARKER_HEIGHT / 2.0)} width={format!("{:.1}", 2.0 * half)}
@@ -71,17 +80,12 @@ fn marker(scene: &Scene, word: &str, (x, y): (f64, f64)) -> Html {
 
 /// Returns half the width of the label for `word`.
 pub fn half_width(word: &str) -> f64 {
-    width_of(word, T13.bold()) / 2.0 + PAD
-}
-
-/// Clamps `x` so that a label of half-width `half` stays inside the diagram.
-pub fn within(scene: &Scene, x: f64, half: f64) -> f64 {
-    x.min(scene.w - half - 2.0).max(half + 2.0)
+    width_of(word, T13.bold()) / 2.0 + MARKER_PADDING
 }
 
 /// Returns the midpoint of a path.
-pub fn middle(way: &[(f64, f64)]) -> (f64, f64) {
-    along(way, 0.5).unwrap_or_default()
+pub fn middle(route: &[(f64, f64)]) -> (f64, f64) {
+    along(route, 0.5).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use diagram::{Link, LinkTarget};
 use protocol::{Command, DecisionCommand};
 use yew::prelude::*;
 
-use super::handles::keep_activation_keys;
+use super::keyboard::keep_activation_keys;
 use crate::kit::svg::{position, to_pixels};
 use crate::page::{Action, Bus, DiagramAreaAction, Dialog, DialogAction};
 use crate::platform::focus::focus;
@@ -15,10 +15,7 @@ use crate::platform::focus::focus;
 pub fn link(link: &Link, zoom: f64, toggle_system: &Callback<()>, bus: &Bus) -> Html {
     let onclick = match link.target.clone() {
         LinkTarget::SystemObjects(_) => toggle_system.reform(|_| ()),
-        target => {
-            let bus = bus.clone();
-            Callback::from(move |_: MouseEvent| follow(&target, &bus))
-        }
+        target => bus.callback(move |bus, _: MouseEvent| follow(&target, bus)),
     };
 
     // Previous and Next keep the focus from one decision to the next, and so does a count that unfolds.
@@ -27,6 +24,7 @@ pub fn link(link: &Link, zoom: f64, toggle_system: &Callback<()>, bus: &Bus) -> 
         LinkTarget::SystemObjects(node) => (format!("system {node}"), Some(node.clone())),
         _ => (link.label.clone(), None),
     };
+
     html! {
         <button {key} type="button" class="subject" style={position(to_pixels(link.area, zoom))} data-of={item}
             aria-label={link.label.clone()} title={link.label.clone()} {onclick} onkeydown={keep_activation_keys} />

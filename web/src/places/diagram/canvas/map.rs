@@ -9,13 +9,16 @@ use diagram::{Scene, Size};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
+use super::CanvasProps;
 use super::map_guide::MapGuide;
 use super::scale::is_projected;
-use super::{CanvasProps, ZOOM_MAX};
 use crate::platform::dom::{found, now_ms};
 
 /// The least space that a map gets when it is enlarged for a projector.
 const PROJECTED_SIZE: Size = Size { w: 920.0, h: 540.0 };
+
+/// The maximum automatic scale.
+const ZOOM_MAX: f64 = 1.75;
 
 /// The interval at which a postponed layout is tried again.
 const RETRY_MS: u32 = 500;
@@ -34,7 +37,8 @@ pub struct Map {
 /// Keeps the state of the map that is drawn in `frame`.
 #[hook]
 pub fn use_map(frame: NodeRef) -> Map {
-    let (level, redraws) = (use_state(|| None), use_state(|| 0));
+    let level = use_state(|| None);
+    let redraws = use_state(|| 0);
     Map { level, redraws, memory: use_mut_ref(MapMemory::default), frame }
 }
 
@@ -79,15 +83,23 @@ impl Map {
         }
     }
 
+    /// Returns the scale at which the map is laid out for a canvas of `size`.
+    fn zoom(&self, props: &CanvasProps, size: Size) -> f64 {
+        if self.level.is_none()
+            && let Some(zoom) = application::detailed_scale(&props.board, size)
+        {
+            return zoom;
+        }
+
+        // Only a projected map is enlarged, in steps of a tenth.
+        let zoom_max = if is_projected(props.presenting) { ZOOM_MAX } else { 1.0 };
+        let fitting = (size.w / PROJECTED_SIZE.w).min(size.h / PROJECTED_SIZE.h);
+        ((fitting * 10.0).floor() / 10.0).clamp(1.0, zoom_max)
+    }
+
     /// Lays out the map, and returns the scene and its display scale.
     pub fn draw(&self, props: &CanvasProps, size: Size) -> (Rc<Scene>, f64) {
-        let larger = (size.w / PROJECTED_SIZE.w).min(size.h / PROJECTED_SIZE.h);
-        let most = if is_projected(props.presenting) { ZOOM_MAX } else { 1.0 };
-        let filling = match *self.level {
-            None => application::detailed_scale(&props.board, size),
-            Some(_) => None,
-        };
-        let zoom = filling.unwrap_or(((larger * 10.0).floor() / 10.0).clamp(1.0, most));
+        let zoom = self.zoom(props, size);
         let room = Size { w: size.w / zoom, h: size.h / zoom + TOP };
         let options = MapOptions {
             level: *self.level,
@@ -96,6 +108,7 @@ impl Map {
             is_pointed_at: found(".stage .figure:hover").is_some(),
         };
         let scene = application::map(&props.board, room, options, &mut self.memory.borrow_mut());
+
         let fits = (size.w / scene.w.max(1.0)).min(size.h / (scene.h - TOP).max(1.0));
         (Rc::new(scene), if props.whole { zoom.min(fits) } else { zoom })
     }

@@ -4,10 +4,10 @@ use diagram::Size;
 use diagram::diagrams::TOP;
 use diagram::diagrams::application::{Landmarks, Rect};
 use i18n::t;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use web_sys::HtmlElement;
 use yew::prelude::*;
+
+use crate::platform::dom::ScrollListener;
 
 /// Properties of [`MapGuide`].
 #[derive(PartialEq, Properties)]
@@ -29,7 +29,7 @@ pub struct MapGuideProps {
 #[component]
 pub fn MapGuide(props: &MapGuideProps) -> Html {
     let hidden = use_state_eq(|| 0);
-    let last = use_mut_ref(|| 0);
+    let last_visited = use_mut_ref(|| 0);
     let zoom = props.zoom;
 
     {
@@ -42,27 +42,19 @@ pub fn MapGuide(props: &MapGuideProps) -> Html {
             }
         });
     }
+
     {
         let frame = props.frame.clone();
         let hidden = hidden.setter();
         use_effect_with((props.landmarks.clone(), zoom, props.size), move |(landmarks, ..)| {
-            let frame = frame.cast::<HtmlElement>();
-            let listener = frame.clone().map(|frame| {
+            let listener = frame.cast::<HtmlElement>().map(|frame| {
                 let landmarks = landmarks.clone();
                 let scrolled = frame.clone();
                 let count = move || hidden.set(landmarks.hidden(view_of(&scrolled, zoom)));
                 count();
-
-                let listener = Closure::<dyn FnMut()>::new(count);
-                frame.set_onscroll(Some(listener.as_ref().unchecked_ref()));
-                listener
+                ScrollListener::new(frame, count)
             });
-            move || {
-                if let Some(frame) = &frame {
-                    frame.set_onscroll(None);
-                }
-                drop(listener);
-            }
+            move || drop(listener)
         });
     }
 
@@ -71,9 +63,9 @@ pub fn MapGuide(props: &MapGuideProps) -> Html {
         let landmarks = props.landmarks.clone();
         Callback::from(move |_: MouseEvent| {
             let Some(frame) = frame.cast::<HtmlElement>() else { return };
-            let next = landmarks.next_view(view_of(&frame, zoom), *last.borrow());
+            let next = landmarks.next_view(view_of(&frame, zoom), *last_visited.borrow());
             let Some((index, view)) = next else { return };
-            *last.borrow_mut() = index;
+            *last_visited.borrow_mut() = index;
             scroll_to(&frame, view, zoom);
             if landmarks.hidden(view) == 0 {
                 // The pill is about to go, and the focus mustn't go with it.
@@ -81,6 +73,7 @@ pub fn MapGuide(props: &MapGuideProps) -> Html {
             }
         })
     };
+
     html! {
         if *hidden > 0 {
             <div class="out-of-view">

@@ -14,7 +14,8 @@ pub fn use_more_below(frame: NodeRef, excess_h: f64) -> (bool, Callback<Event>) 
     let set_has_more = has_more.setter();
     let measure = move || {
         // Reading the position forces a layout, which a diagram that fits doesn't need.
-        let scrolled = || frame.cast::<Element>().map_or(0.0, |it| f64::from(it.scroll_top()));
+        let scrolled =
+            || frame.cast::<Element>().map_or(0.0, |frame| f64::from(frame.scroll_top()));
         set_has_more.set(excess_h > MARGIN_H && excess_h - scrolled() > MARGIN_H);
     };
 

@@ -10,6 +10,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget};
 use yew::prelude::*;
 
+use crate::platform::dom::descendants;
+
 /// The attribute with which `shapes.css` shows a figure's on-demand controls.
 const ASKED: &str = "data-asked";
 
@@ -29,9 +31,8 @@ pub fn use_on_demand(frame: NodeRef, scene: Rc<Scene>, selected: Option<Key>) ->
 
     let asked = [(*pointed).clone(), (*focused).clone(), selected];
     use_effect_with(asked, move |asked| {
-        let figures = frame.cast::<Element>().and_then(|it| it.query_selector_all(".node").ok());
-        for figure in figures.iter().flat_map(|list| list.values()).flatten() {
-            let figure: Element = figure.unchecked_into();
+        let Some(frame) = frame.cast::<Element>() else { return };
+        for figure in descendants(&frame, ".node") {
             let key = figure.get_attribute("data-key");
             // Fails only for an invalid attribute name.
             let _ =
@@ -39,7 +40,8 @@ pub fn use_on_demand(frame: NodeRef, scene: Rc<Scene>, selected: Option<Key>) ->
         }
     });
 
-    let (set_pointed, set_focused) = (pointed.setter(), focused.setter());
+    let set_pointed = pointed.setter();
+    let set_focused = focused.setter();
     let pointed_scene = scene.clone();
     OnDemand {
         onpointerover: Callback::from(move |event: PointerEvent| {

@@ -6,7 +6,6 @@ use diagram::diagrams::application::Level;
 use diagram::{Board, Scene, glyph_of, legend};
 use i18n::{Message, msg, t};
 use protocol::{ColorBy, GridOptions, Grouping, Item, StatusIcon, View};
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::export;
@@ -20,7 +19,7 @@ use crate::page::{Action, Bus, Column, DiagramAreaAction, LayoutAction, show_all
 use crate::places::diagram::resources;
 use crate::platform::deferred;
 use crate::platform::focus::focus;
-use crate::platform::menus::close_menus;
+use crate::platform::menus::{close_menus, track_open};
 
 /// The end of a failing call: a disk with a cross cut out of it.
 const FAILING_CALL: &str =
@@ -85,14 +84,6 @@ pub fn Options(props: &OptionsProps) -> Html {
     }
 }
 
-/// Returns the handler that records whether a `details` element is open.
-fn track_open(is_open: &UseStateHandle<bool>) -> Callback<Event> {
-    let is_open = is_open.setter();
-    Callback::from(move |event: Event| {
-        is_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
-    })
-}
-
 /// Closes the menu, whose focused button disappears with it.
 fn close() {
     close_menus();
@@ -111,10 +102,10 @@ fn options(props: &OptionsProps, is_legend_open: &UseStateHandle<bool>, bus: &Bu
             close();
         })
     };
+
     let save = |format: Format| {
         let props = props.clone();
-        let bus = bus.clone();
-        Callback::from(move |_: MouseEvent| save(&props, format, &bus))
+        bus.callback(move |bus, _: MouseEvent| save(&props, format, bus))
     };
     let table_label =
         if *props.as_table { t!("web-canvas-as-diagram") } else { t!("web-canvas-as-table") };
@@ -178,6 +169,7 @@ fn one_of<T: Copy + PartialEq>(
         .enumerate()
         .map(|(index, (_, label))| (index.to_string().into(), label.text().into()))
         .collect();
+
     let value =
         all.iter().position(|(option, _)| *option == current).unwrap_or_default().to_string();
     let onchoose = Callback::from(move |index: String| {
@@ -214,6 +206,7 @@ fn count_button(count: &protocol::Count, bus: &Bus) -> Html {
         close_menus();
         resources::open(&bus, show_all_resources("Pod"));
     };
+
     html! {
         <li><button type="button" {onclick}><Symbol mark={count.mark} />{ format!("{} {}", count.number, count.word) }</button></li>
     }
@@ -239,6 +232,7 @@ fn map_entries() -> Html {
         entry(14, html! { <@{"use"} href={name} /> }, text)
     };
     let chips = [("#k-configmap", "ConfigMap"), ("#k-secret", "Secret"), ("#k-volume", "PVC")];
+
     html! {
         <>
             { line("map-edge", "M25 7l-7-4v8z", "map-tip", t!("web-legend-call")) }
@@ -265,16 +259,15 @@ fn legend_entries(props: &OptionsProps) -> Html {
         (Unknown, t!("web-legend-unknown")),
     ];
 
+    // One object of each kind shows its icon.
     let mut examples: Vec<&Item> = Vec::new();
-    for item in props
-        .scene
-        .items()
-        .filter(|item| View::fitting(&item.key).is_some() && !item.key.contains('#'))
-    {
+    let is_object = |key: &str| View::fitting(key).is_some() && !key.contains('#');
+    for item in props.scene.items().filter(|item| is_object(&item.key)) {
         if examples.iter().all(|known| glyph_of(known.kind) != glyph_of(item.kind)) {
             examples.push(item);
         }
     }
+
     html! {
         <>
             <p><b>{ props.view.row().asks.text() }</b></p>

@@ -22,9 +22,16 @@ pub struct Scaled {
     pub slides: bool,
 }
 
-/// The canvas size and the scale of the last layout.
+/// The last layout, unless it was empty.
 #[derive(Default)]
-pub struct LastScale(Option<(View, Size, f64)>);
+pub struct LastScale(Option<LastLayout>);
+
+#[derive(Clone, Copy)]
+struct LastLayout {
+    view: View,
+    size: Size,
+    scale: f64,
+}
 
 impl LastScale {
     /// Lays out a diagram. While the pointer is over it, only a resize changes its scale, unless
@@ -37,15 +44,14 @@ impl LastScale {
         presenting: bool,
         is_stage: bool,
     ) -> Scaled {
-        let last =
-            self.0.filter(|(last_view, last_size, _)| (*last_view, *last_size) == (view, size));
+        let last = self.0.filter(|last| last.view == view && last.size == size);
 
         // Asking the browser for `:hover` recalculates styles, and a crowded diagram has one scale anyway.
         let can_change = (1..BATCH_FROM).contains(&board.len());
         let held = if can_change && found(".stage .canvas:hover").is_some() { last } else { None };
 
         let lay_out = |size| scene_of(view, board, size);
-        let held = held.map(|(.., scale)| (at_scale(size, scale, &lay_out), scale));
+        let held = held.map(|last| (at_scale(size, last.scale, &lay_out), last.scale));
         let (scene, scale) = match held {
             Some((scene, scale)) if !is_stage || scene.fits(size, scale) => (scene, scale),
             _ if board.is_half => fill_half(board, size, &lay_out),
@@ -58,8 +64,8 @@ impl LastScale {
         let scene = Rc::new(scene);
 
         // The scale of an empty diagram says nothing about its contents.
-        self.0 = (scene.figures().next().is_some()).then_some((view, size, scale));
-        Scaled { scene, scale, slides: last.is_some_and(|(.., last_scale)| last_scale == scale) }
+        self.0 = scene.figures().next().is_some().then_some(LastLayout { view, size, scale });
+        Scaled { scene, scale, slides: last.is_some_and(|last| last.scale == scale) }
     }
 }
 

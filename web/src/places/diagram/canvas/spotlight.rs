@@ -7,7 +7,11 @@ use protocol::Key;
 use yew::prelude::*;
 
 /// The spotlight's radius in pixels.
-const REACH: f64 = 130.0;
+const RADIUS: f64 = 130.0;
+/// The width of its soft edge.
+const BLUR: f64 = 6.0;
+/// How far down it starts, until the pointer moves or something is selected.
+const START_Y: f64 = 200.0;
 
 /// Properties of [`Spotlight`].
 #[derive(Clone, PartialEq, Properties)]
@@ -23,25 +27,27 @@ pub struct SpotlightProps {
 /// Renders the dimming overlay.
 #[component]
 pub fn Spotlight(props: &SpotlightProps) -> Html {
-    let at = use_state(|| None::<(f64, f64)>);
+    let pointer = use_state(|| None::<(f64, f64)>);
     let figure = props.selected.as_deref().and_then(|key| props.scene.figure(key));
     let chosen =
         figure.map(|figure| figure.center()).map(|(x, y)| (x * props.zoom, (y - TOP) * props.zoom));
+
     {
         // A new selection moves the spotlight away from the pointer.
-        let at = at.setter();
-        use_effect_with(props.selected.clone(), move |_| at.set(None));
+        let pointer = pointer.setter();
+        use_effect_with(props.selected.clone(), move |_| pointer.set(None));
     }
     let onmousemove = {
-        let at = at.setter();
+        let pointer = pointer.setter();
         Callback::from(move |event: MouseEvent| {
-            at.set(Some((f64::from(event.offset_x()), f64::from(event.offset_y()))));
+            pointer.set(Some((f64::from(event.offset_x()), f64::from(event.offset_y()))));
         })
     };
-    let (x, y) = at.or(chosen).unwrap_or((props.scene.w * props.zoom / 2.0, 200.0));
+
+    let (x, y) = pointer.or(chosen).unwrap_or((props.scene.w * props.zoom / 2.0, START_Y));
     let style = format!(
-        "background:radial-gradient(circle at {x:.0}px {y:.0}px,transparent {:.0}px,var(--dark) {REACH:.0}px)",
-        REACH - 6.0
+        "background:radial-gradient(circle at {x:.0}px {y:.0}px,transparent {:.0}px,var(--dark) {RADIUS:.0}px)",
+        RADIUS - BLUR
     );
     html! { <div class="spot" aria-hidden="true" {style} {onmousemove}></div> }
 }

@@ -49,13 +49,13 @@ pub fn Table(props: &TableProps) -> Html {
     };
     let rows = items.iter().map(|item| row(item, props));
     let grids = props.scene.cells.iter().map(|cells| &cells.grid);
-    let blocks = grids.flat_map(|grid| grid.blocks.iter().map(|block| of_block(grid, block)));
+    let blocks = grids.flat_map(|grid| grid.blocks.iter().map(|block| block_row(grid, block)));
 
     html! {
         <div class="scroll astable" tabindex="0" role="region" aria-label={t!("web-table-label")}>
             <table>
                 <caption>{ format!("{}. {}", props.title, props.sentence) }</caption>
-                <thead><tr>{ for head.iter().map(|word| html! { <th scope="col">{ *word }</th> }) }</tr></thead>
+                <thead><tr>{ for head.iter().map(|heading| html! { <th scope="col">{ *heading }</th> }) }</tr></thead>
                 <tbody>{ for rows }{ for blocks }</tbody>
             </table>
         </div>
@@ -70,12 +70,13 @@ fn with_children(board: &Board) -> Vec<&Rc<Item>> {
 }
 
 /// Renders a row for a block of grid cells, with a count for each color.
-fn of_block(grid: &Grid, block: &GridBlock) -> Html {
+fn block_row(grid: &Grid, block: &GridBlock) -> Html {
     let counted = (0..).zip(&grid.shades).filter_map(|(at, shade)| {
         let number = block.shades.iter().filter(|index| **index == at).count();
         (number > 0).then(|| format!("{}: {number}", shade.word))
     });
     let name = if block.name.is_empty() { t!("web-table-all") } else { &block.name };
+
     html! {
         <tr>
             <td>{ t!("web-table-cells") }</td><th scope="row">{ name }</th><td>{ counted.collect::<Vec<_>>().join(", ") }</td>
@@ -86,27 +87,31 @@ fn of_block(grid: &Grid, block: &GridBlock) -> Html {
 
 fn row(item: &Rc<Item>, props: &TableProps) -> Html {
     let onclick = {
-        let (select, key) = (props.select.clone(), item.key.clone());
+        let select = props.select.clone();
+        let key = item.key.clone();
         Callback::from(move |_: MouseEvent| select.emit(key.clone()))
     };
-    let holder = item.parent.as_deref().and_then(|key| props.scene.figure(key));
-    let holder = holder.and_then(|figure| figure.item.as_ref()).map(|item| item.name.clone());
+    let parent = item.parent.as_deref().and_then(|key| props.scene.figure(key));
+    let parent = parent.and_then(|figure| figure.item.as_ref()).map(|item| item.name.clone());
+
     let facts = item.facts.iter().map(|fact| format!("{} {}", fact.name, fact.value));
     let tags = item.tags.iter().map(|tag| format!("{}={}", tag.key, tag.value));
     let gauges = item.gauges.iter().filter(|gauge| !gauge.text.is_empty());
     let gauges = gauges.map(|gauge| format!("{} {}", gauge.name, gauge.text));
     let facts: Vec<String> = facts.chain(tags).chain(gauges).collect();
-    let chosen = props.selected.as_deref() == Some(item.key.as_str());
+
+    let is_selected = props.selected.as_deref() == Some(item.key.as_str());
     let name = match item.kind {
         Kind::Rule => html! { <code>{ &item.label }</code> },
         _ => html! { <button type="button" class="link" {onclick}>{ &item.name }</button> },
     };
+
     html! {
-        <tr key={item.key.clone()} class={classes!(chosen.then_some("chosen"))}>
+        <tr key={item.key.clone()} class={classes!(is_selected.then_some("chosen"))}>
             <td>{ kind(item) }</td>
             <th scope="row">{ name }</th>
             <td><Symbol mark={item.state.mark} />{ " " }{ status(&item.state) }</td>
-            <td>{ holder.unwrap_or_default() }</td>
+            <td>{ parent.unwrap_or_default() }</td>
             <td>{ facts.join(", ") }</td>
         </tr>
     }
@@ -133,6 +138,7 @@ pub fn summary<'a>(items: impl Iterator<Item = &'a Rc<Item>>) -> String {
         }
         *groups.entry(name).or_default().entry(status(&item.state)).or_default() += 1;
     }
+
     let mut sentences = Vec::new();
     for name in order {
         let statuses = &groups[&name];
@@ -200,9 +206,9 @@ mod tests {
     use super::*;
 
     fn check(items: &[(&str, Kind, &str)], want: &str) {
-        let item = |(key, kind, word): &(&str, Kind, &str)| {
+        let item = |(key, kind, heading): &(&str, Kind, &str)| {
             let state =
-                State { mark: StatusIcon::Ready, word: (*word).into(), note: String::new() };
+                State { mark: StatusIcon::Ready, word: (*heading).into(), note: String::new() };
             Rc::new(Item { state, ..item(key, *kind, None) })
         };
         let items: Vec<Rc<Item>> = items.iter().map(item).collect();

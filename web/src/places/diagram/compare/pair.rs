@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::page::{Action, Bus, Column, LayoutAction, Page, Screen, Tab};
 use crate::places::diagram::canvas::{Canvas, CanvasProps};
 use crate::places::diagram::futures;
-use crate::platform::focus::focus;
+use crate::platform::focus::{PROMPT, focus};
 
 /// Renders both sides in place of the diagram. With `pane`, they are laid out as in a still of that size.
 pub fn side_by_side(page: &Page, bus: &Bus, pane: Option<Size>) -> Html {
@@ -49,7 +49,7 @@ fn header(page: &Page, bus: &Bus) -> Html {
         Command::Time(stop.clone())
     });
     let show_terminal = bus.act.reform(|_: MouseEvent| {
-        focus("#command");
+        focus(PROMPT);
         Action::Layout(LayoutAction::Reveal(Tab::Terminal))
     });
 

@@ -156,7 +156,8 @@ impl Chart {
 fn add_box(path: &mut String, x: f64, y: f64, height: f64) {
     /// Half of `stroke-width` in futures.css.
     const STROKE: f64 = 4.0;
-    let (width, height) = (SQUARE - 2.0 * STROKE, (height - 2.0 * STROKE).max(0.0));
+    let width = SQUARE - 2.0 * STROKE;
+    let height = (height - 2.0 * STROKE).max(0.0);
     let _ = write!(path, "M{} {:.1}h{width}v{height:.1}h-{width}z", x + STROKE, y + STROKE);
 }
 

@@ -10,7 +10,7 @@ use crate::kit::thumbnail::picture;
 use crate::page::Bus;
 use crate::page::Destination::{self, Diagram, ObjectTree, Resilience, Resources};
 use crate::platform::dom::found;
-use crate::platform::focus::focus;
+use crate::platform::focus::{OBJECT_TREE, focus};
 use crate::platform::menus::close_menus;
 
 /// A heading, and the views below it, each with the name of its picture.
@@ -86,7 +86,7 @@ fn tile(destination: Destination, name: &str, navigation: &Navigation, bus: &Bus
     let action = navigation.action(destination);
     let onclick = bus.act.reform(move |_: MouseEvent| {
         if destination == ObjectTree {
-            focus("[role=treeitem][tabindex='0']");
+            focus(OBJECT_TREE);
         } else if found("#diagrams[open]").is_some() {
             // The menu's buttons disappear with it.
             focus("#diagrams > summary");
@@ -100,6 +100,7 @@ fn tile(destination: Destination, name: &str, navigation: &Navigation, bus: &Bus
         is_open.then_some("open"),
         navigation.is_lacking(destination).then_some("lacking")
     );
+
     html! {
         <li>
             <button type="button" {class} {onclick} tabindex={if is_open { "0" } else { "-1" }} title={destination.question()}

@@ -61,7 +61,8 @@ pub fn Grid(props: &GridProps) -> Html {
 
     {
         // Another listing or order starts at the top.
-        let (frame, cursor) = (frame.clone(), cursor.setter());
+        let frame = frame.clone();
+        let cursor = cursor.setter();
         use_effect_with((listing.clone(), (*sort).clone()), move |_| {
             if let Some(frame) = frame.cast::<Element>() {
                 frame.set_scroll_top(0);
@@ -91,7 +92,8 @@ pub fn Grid(props: &GridProps) -> Html {
     let active = cursor_row.checked_sub(table.first).and_then(|row| table.rows.get(row as usize));
 
     let open = {
-        let (act, cursor) = (bus.act.clone(), cursor.setter());
+        let act = bus.act.clone();
+        let cursor = cursor.setter();
         Callback::from(move |(index, key): (u32, Key)| {
             cursor.set(index);
             act.emit(Action::Details(DetailsAction::Open(key)));
@@ -99,7 +101,9 @@ pub fn Grid(props: &GridProps) -> Html {
     };
 
     let onkeydown = {
-        let (frame, open, total) = (frame.clone(), open.clone(), table.total);
+        let frame = frame.clone();
+        let open = open.clone();
+        let total = table.total;
         let active = active.map(|row| row.key.clone());
         Callback::from(move |event: KeyboardEvent| {
             // The sort buttons handle their own keys.
@@ -220,6 +224,7 @@ fn table_row(
             </td>
         }
     };
+
     html! {
         <tr key={index} id={format!("resource-{index}")} aria-rowindex={(index + 2).to_string()}
             class={classes!(is_active.then_some("active"))} aria-selected={is_selected.to_string()}

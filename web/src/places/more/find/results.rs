@@ -15,6 +15,8 @@ use crate::runs::location;
 
 /// The maximum number of components, and of lessons.
 const PER_KIND_MAX: usize = 3;
+/// The start of a component's key.
+const COMPONENT_PREFIX: &str = "part/";
 
 /// What Find searches besides the objects.
 #[derive(Clone, Default, PartialEq)]
@@ -51,8 +53,9 @@ impl Scope {
         let view = Destination::of(page).view();
         let cluster = page.board(View::Cluster);
         let is_component = |item: &&Rc<Item>| {
-            item.key.starts_with("part/") && !about::description(item.kind).is_empty()
+            item.key.starts_with(COMPONENT_PREFIX) && !about::description(item.kind).is_empty()
         };
+
         // An exam, an assignment or an embedded lesson doesn't lead to other lessons.
         let is_confined =
             !page.allowed().other_lessons || location::class_link().is_some() || query::is_figure();
@@ -106,11 +109,10 @@ impl Scope {
         let found = self
             .components
             .iter()
-            .filter(|item| matches(query, &[&item.key["part/".len()..], kind(item)]));
+            .filter(|item| matches(query, &[component_path(item), kind(item)]));
         found.map(|item| SearchResult {
             mark: item.state.mark,
-            // A component on a node has the key `part/kubelet/node-1`.
-            name: item.key["part/".len()..].replace('/', ", "),
+            name: component_path(item).replace('/', ", "),
             note: t!("web-details-component").into(),
             target: Target::Component(item.key.clone()),
         })
@@ -147,6 +149,11 @@ impl Scope {
             target: Target::Lesson(card.name.clone()),
         })
     }
+}
+
+/// Returns a component's name, and its node if it has one: `kubelet/node-1`.
+fn component_path(item: &Item) -> &str {
+    &item.key[COMPONENT_PREFIX.len()..]
 }
 
 /// Returns whether every word of a lowercase query is in one of the texts.

@@ -6,7 +6,7 @@ use crate::operations::{backup, lectures, lessons, sharing};
 use crate::page::{
     Action, Bus, DetailsAction, DiagramAreaAction, DialogAction, LayoutAction, Screen, Tab,
 };
-use crate::platform::focus::focus;
+use crate::platform::focus::{DETAILS, PROMPT, focus};
 use crate::platform::theme::{self, Theme};
 use crate::runs::saved_runs;
 
@@ -70,12 +70,14 @@ impl Target {
             Target::Lecture(lecture) => lectures::resume_lecture(lecture),
             Target::Guide => {
                 // The browser refuses only an invalid URL.
-                let _ = web_sys::window().map(|window| window.location().set_href(GUIDE_FOLDER));
+                if let Some(window) = web_sys::window() {
+                    let _ = window.location().set_href(GUIDE_FOLDER);
+                }
             }
             Target::Tour => {
                 bus.act.emit(Action::Screen(Screen::Play));
                 bus.act.emit(Action::Details(DetailsAction::StartTour));
-                focus("#details-page");
+                focus(DETAILS);
             }
             Target::Share => sharing::open_share_dialog(bus, false),
             Target::SaveFile => {
@@ -92,7 +94,7 @@ impl Target {
 fn focus_after(action: &Action) -> Option<&'static str> {
     let Action::Layout(action) = action else { return None };
     Some(match action {
-        LayoutAction::Open(Tab::Terminal) => "#command",
+        LayoutAction::Open(Tab::Terminal) => PROMPT,
         LayoutAction::Open(Tab::Files) => ".editor .rich",
         LayoutAction::Open(Tab::Browser) => ".browser-address input",
         LayoutAction::Open(Tab::Details) => "#details-page",

@@ -42,18 +42,21 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
     let button = use_node_ref();
     // Decided when the finger lands, because focusing the button shows the preview before the click.
     let tap = use_mut_ref(|| None::<Tap>);
-    let (knob, is_shown) = (&props.knob, props.is_shown);
+    let knob = &props.knob;
+    let is_shown = props.is_shown;
 
     let emitting = |change: fn(AttrValue) -> Change| {
         let id = props.id.clone();
         props.change.reform(move |()| change(id.clone()))
     };
-    let (enter, leave, edit) =
-        (emitting(Change::Enter), emitting(Change::Leave), emitting(Change::Edit));
+    let enter = emitting(Change::Enter);
+    let leave = emitting(Change::Leave);
+    let edit = emitting(Change::Edit);
 
     let activate = {
-        let (handle, namespace, enter) =
-            (knob.handle.clone(), props.namespace.clone(), enter.clone());
+        let handle = knob.handle.clone();
+        let namespace = props.namespace.clone();
+        let enter = enter.clone();
         Callback::from(move |()| match (&handle.effect, handle.command("", &namespace)) {
             (Effect::Edit { .. }, _) => edit.emit(()),
             (Effect::Fault(fault), _) => bus.send.emit(Command::Fault(fault.clone())),
@@ -76,12 +79,17 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
             tap.replace((takes_two_taps && is_touch(&event)).then_some(next));
         })
     };
+
     let onclick = {
-        let (enter, activate, button) = (enter.clone(), activate.clone(), button.clone());
+        let enter = enter.clone();
+        let activate = activate.clone();
+        let button = button.clone();
         let leave = leave.clone();
         Callback::from(move |_: MouseEvent| {
             // Safari doesn't focus a clicked button, and only losing the focus ends a tap's preview.
-            let _ = button.cast::<HtmlElement>().map(|button| button.focus());
+            if let Some(button) = button.cast::<HtmlElement>() {
+                let _ = button.focus();
+            }
 
             match tap.take() {
                 Some(Tap::Preview) => enter.emit(()),
@@ -94,6 +102,7 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
             }
         })
     };
+
     let onkeydown = {
         let leave = leave.clone();
         Callback::from(move |event: KeyboardEvent| {

@@ -38,7 +38,8 @@ pub fn DraggableChip(props: &DraggableChipProps) -> Html {
     };
 
     let onpointerdown = {
-        let (start, preview) = (start.clone(), props.preview.clone());
+        let start = start.clone();
+        let preview = props.preview.clone();
         Callback::from(move |event: PointerEvent| {
             if event.button() != 0 {
                 return;
@@ -50,17 +51,21 @@ pub fn DraggableChip(props: &DraggableChipProps) -> Html {
             preview.emit(());
         })
     };
+
     let onpointermove = {
-        let (offset, offset_of) = (offset.setter(), offset_of.clone());
+        let offset = offset.setter();
+        let offset_of = offset_of.clone();
         Callback::from(move |event: PointerEvent| {
             // The canvas would pan.
             event.stop_propagation();
             offset.set(offset_of(&event));
         })
     };
+
     let release = {
-        let (offset, cancel, remove) =
-            (offset.setter(), props.cancel.clone(), props.remove.clone());
+        let offset = offset.setter();
+        let cancel = props.cancel.clone();
+        let remove = props.remove.clone();
         Callback::from(move |event: PointerEvent| {
             let Some((dx, dy)) = offset_of(&event) else { return };
             start.take();
@@ -79,6 +84,7 @@ pub fn DraggableChip(props: &DraggableChipProps) -> Html {
         offset.map(|_| "dragged"),
         (dx.hypot(dy) >= REMOVE_FROM).then_some("off")
     );
+
     html! {
         <div {class} aria-hidden="true" style={position(props.area.moved(dx, dy))} {onpointerdown} {onpointermove}
             onpointerup={&release} onpointercancel={release}>

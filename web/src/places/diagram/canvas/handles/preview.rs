@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::PREVIEW_ID;
 use crate::page::{Action, Bus};
-use crate::platform::dom::found;
+use crate::platform::dom::{found, input_value, press};
 
 /// The width of a character of the command, and of the bubble around it, as in handles.css.
 const CHARACTER_W: f64 = 8.5;
@@ -66,24 +66,22 @@ pub fn Preview(props: &PreviewProps) -> Html {
         Err(reason) => (html! { <p>{ reason }</p> }, reason.chars().count()),
     };
 
+    let side = if is_below(props.knob.area, props.room) { "below" } else { "above" };
+
     if !props.is_editing {
         let style = placement(props.knob.area, length as f64 * CHARACTER_W + PADDING_W, props.room);
         let is_disabled = matches!(handle.effect, Effect::Disabled(_));
         let needs_second_tap = matches!(handle.effect, Effect::Run | Effect::Fault(_));
         let class = classes!(
             "handle-preview",
-            side(props.knob.area, props.room),
+            side,
             is_disabled.then_some("disabled"),
             needs_second_tap.then_some("tappable")
         );
 
         // The handle keeps the focus, because losing it would close the bubble before the click.
         let onmousedown = |event: MouseEvent| event.prevent_default();
-        let onclick = props.close.reform(|_| {
-            if let Some(button) = found(".handle.hot") {
-                button.click();
-            }
-        });
+        let onclick = props.close.reform(|_| press(".handle.hot"));
         return html! {
             <div id={PREVIEW_ID} role="tooltip" {class} {style} {onmousedown} {onclick}>
                 { content }
@@ -98,13 +96,18 @@ pub fn Preview(props: &PreviewProps) -> Html {
         let close = props.close.clone();
         move || {
             // If focusing fails, the focus moves to the page.
-            let _ = found(".handle.hot").map(|button| button.focus());
+            if let Some(button) = found(".handle.hot") {
+                let _ = button.focus();
+            }
             close.emit(());
         }
     };
+
     let onsubmit = {
-        let (handle, namespace) = (handle.clone(), props.namespace.clone());
-        let (field, finish) = (field.clone(), finish.clone());
+        let handle = handle.clone();
+        let namespace = props.namespace.clone();
+        let field = field.clone();
+        let finish = finish.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             // The last key may not have been rendered yet, so read the field itself.
@@ -115,6 +118,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
             }
         })
     };
+
     let onkeydown = {
         let finish = finish.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -127,16 +131,14 @@ pub fn Preview(props: &PreviewProps) -> Html {
     };
     let oninput = {
         let typed = typed.setter();
-        Callback::from(move |event: InputEvent| {
-            typed.set(Some(event.target_unchecked_into::<HtmlInputElement>().value()))
-        })
+        Callback::from(move |event: InputEvent| typed.set(Some(input_value(&event))))
     };
 
     let style = placement(props.knob.area, FIELD_W, props.room);
     html! {
         <>
             <div class="handle-backdrop" onclick={props.close.reform(|_| ())} />
-            <form class={classes!("handle-preview", "editing", side(props.knob.area, props.room))} {style} {onsubmit} {onkeydown}>
+            <form class={classes!("handle-preview", "editing", side)} {style} {onsubmit} {onkeydown}>
                 <div>
                     <input ref={field} value={text} aria-label={handle.label.clone()} aria-describedby={PREVIEW_ID}
                         autocomplete="off" autocapitalize="off" spellcheck="false" {oninput} />
@@ -167,9 +169,9 @@ fn use_manifest_preview(effect: &Effect, line: Option<String>, bus: &Bus) {
     });
 }
 
-/// Returns the side of the knob that has more space.
-fn side(knob: Area, room: Area) -> &'static str {
-    if knob.center_y() <= room.h / 2.0 { "below" } else { "above" }
+/// Returns whether the bubble goes below its knob, because that side has more space.
+fn is_below(knob: Area, room: Area) -> bool {
+    knob.center_y() <= room.h / 2.0
 }
 
 /// Returns the style that centers a bubble on its knob, as far as the diagram's edges allow.
@@ -178,9 +180,10 @@ fn placement(knob: Area, wanted_w: f64, room: Area) -> String {
     let left = (knob.center_x() - w / 2.0).min(room.x + room.w - MARGIN - w).max(room.x + MARGIN);
     let tip = knob.center_x() - left;
 
-    let (edge, distance) = match side(knob, room) {
-        "below" => ("top", knob.bottom() + GAP),
-        _ => ("bottom", room.h - knob.y + GAP),
+    let (edge, distance) = if is_below(knob, room) {
+        ("top", knob.bottom() + GAP)
+    } else {
+        ("bottom", room.h - knob.y + GAP)
     };
     format!("left: {left:.0}px; width: {w:.0}px; {edge}: {distance:.0}px; --tip: {tip:.0}px")
 }

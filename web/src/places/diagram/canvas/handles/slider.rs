@@ -2,8 +2,6 @@
 //!
 //! With the keyboard, the arrow keys preview, Enter runs and Escape cancels.
 
-use std::rc::Rc;
-
 use diagram::Knob;
 use protocol::{Command, DecisionCommand, Effect, Handle};
 use web_sys::HtmlInputElement;
@@ -37,9 +35,11 @@ pub fn Slider(props: &SliderProps) -> Html {
     let redraw = use_force_update();
 
     let preview = bus.send.reform(|line| Command::Decision(DecisionCommand::Preview(line)));
+
     {
         // A preview must not outlive its slider.
-        let (moved, preview) = (moved.clone(), preview.clone());
+        let moved = moved.clone();
+        let preview = preview.clone();
         use_effect_with((), move |()| {
             move || {
                 if moved.take().is_some() {
@@ -55,8 +55,11 @@ pub fn Slider(props: &SliderProps) -> Html {
     let at = current.map_or(*at, |moved| moved.to);
 
     let oninput = {
-        let (moved, preview, redraw) = (moved.clone(), preview.clone(), redraw.clone());
-        let (knob, namespace) = (knob.clone(), props.namespace.clone());
+        let moved = moved.clone();
+        let preview = preview.clone();
+        let redraw = redraw.clone();
+        let knob = knob.clone();
+        let namespace = props.namespace.clone();
         Callback::from(move |event: InputEvent| {
             let to = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize;
             moved.replace(Some(Moved { knob: knob.clone(), to }));
@@ -64,6 +67,7 @@ pub fn Slider(props: &SliderProps) -> Html {
             redraw.force_update();
         })
     };
+
     let finish = {
         let namespace = props.namespace.clone();
         Callback::from(move |should_run: bool| {
@@ -75,6 +79,7 @@ pub fn Slider(props: &SliderProps) -> Html {
             redraw.force_update();
         })
     };
+
     let onkeydown = {
         let finish = finish.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -99,8 +104,10 @@ pub fn Slider(props: &SliderProps) -> Html {
 }
 
 /// Returns the command for a notch, or `None` if that is where the slider already is.
-fn command(handle: &Rc<Handle>, to: usize, namespace: &str) -> Option<String> {
+fn command(handle: &Handle, to: usize, namespace: &str) -> Option<String> {
     let Effect::Slide { notches, at } = &handle.effect else { return None };
-    let notch = notches.get(to).filter(|_| to != *at)?;
-    handle.command(&notch.value, namespace).ok()
+    if to == *at {
+        return None;
+    }
+    handle.command(&notches.get(to)?.value, namespace).ok()
 }
