@@ -199,10 +199,10 @@ scene:
         Now you unplug the API server, which stops its process. The [web Pod](pod/default/web) still answers `curl`
         and its other [clients](client/visitors) with 200 OK. Their requests go straight to its node, which already
         has all that it needs to serve them.
-      show: [part/kube-apiserver, service/default/web]
+      show: [part/kube-apiserver, service/default/web, "'200 OK'"]
       output: true
       timeline:
-      - {at: 500ms, run: "curl -sI http://node-1:30080 | head -1"}
+      - {at: 500ms, run: "curl -sI http://node-1:30080"}
       duration: 3s
       checks:
       - script: curl -sI http://node-1:30080 | grep -q '200 OK'

@@ -192,11 +192,11 @@ scene:
     view: {diagram: cluster}
     hide: [service/*, "box 'Cordon'"]
     stages:
-    - text: The [scheduler](part/kube-scheduler) has only assigned a node. The [api Pod](pod/default/api) isn't running yet.
+    - text: The [scheduler](part/kube-scheduler) has only [assigned a node]('nodeName'). The [api Pod](pod/default/api) isn't running yet.
       show: [part/kube-apiserver]
       output: true
       timeline:
-      - {at: 10ms, run: kubectl get pod api -o yaml | grep nodeName}
+      - {at: 10ms, run: kubectl get pod api -o yaml}
       duration: 30ms
       pause: true
       checks:

@@ -179,7 +179,7 @@ scene:
       show: [all]
       output: true
       timeline:
-      - {at: 56s, run: "kubectl exec deploy/web -- sh -c 'grep -H . /secrets/*; env | grep PASS'"}
+      - {at: 56s, run: "kubectl exec deploy/web -- sh -c 'printenv PASSWORD; cat /secrets/password'"}
       skip: [{from: 500ms, to: 55s}]
       duration: 57s
       checks:

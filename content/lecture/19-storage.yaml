@@ -180,7 +180,7 @@ scene:
         demand, like this one, has `Delete` by default.
       output: true
       timeline:
-      - {at: 500ms, run: kubectl describe pv | grep Reclaim}
+      - {at: 500ms, run: kubectl describe pv}
       duration: 2s
       checks:
       - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Delete}}

@@ -362,7 +362,7 @@ scene:
       - expect: {kind: StatefulSet, metadata: {name: db, namespace: dev}, status: {readyReplicas: 1}}
       - expect: {kind: StatefulSet, metadata: {name: db, namespace: prod}, status: {readyReplicas: 1}}
     - text: You install one Ingress controller. Each [namespace]('namespace:') gets an Ingress with its own [host]('host:').
-      manifest: {file: hosts.yaml, lines: "2, 5, 9, 21, 24, 28"}
+      manifest: {file: hosts.yaml, lines: "21, 24, 28"}
       timeline:
       - {at: 500ms, run: "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml"}
       skip: [{from: 2s, to: 30s}]

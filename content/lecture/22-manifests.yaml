@@ -155,7 +155,7 @@ scene:
       show: [deployment/default/web, pod/default/web-*]
       output: true
       timeline:
-      - {at: 500ms, run: "kubectl diff -f edited.yaml | grep ' replicas:'"}
+      - {at: 500ms, run: kubectl diff -f edited.yaml}
       duration: 2s
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}
@@ -180,10 +180,10 @@ scene:
         [spec]('spec:' | deployment/default/web@spec.replicas) already says 3. Its
         [**status**]('status:' | 'readyReplicas' | deployment/default/web@status), where Kubernetes reports what it
         observes, counts only two ready Pods, because the third is still starting.
-      show: [pod/default/web-*]
+      show: [pod/default/web-*, "'replicas:'"]
       output: true
       timeline:
-      - {at: 300ms, run: "kubectl get deploy web -o yaml | grep -Em4 '^s| replicas|readyR'"}
+      - {at: 300ms, run: kubectl get deployment web -o yaml}
       duration: 500ms
       pause: true
       checks:
@@ -194,10 +194,10 @@ scene:
         [status]('status:' | 'readyReplicas' | deployment/default/web@status) agree. Kubernetes keeps comparing what you
         want with what exists, and acts on any difference. This is called **reconciling**, and nearly everything in this
         guide works that way.
-      show: [pod/default/web-*]
+      show: [pod/default/web-*, "'replicas:'"]
       output: true
       timeline:
-      - {at: 2800ms, run: "kubectl get deploy web -o yaml | grep -Em4 '^s| replicas|readyR'"}
+      - {at: 2800ms, run: kubectl get deployment web -o yaml}
       duration: 3s
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 3}}

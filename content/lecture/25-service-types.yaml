@@ -167,7 +167,7 @@ scene:
     - text: The [cluster IP](hop/1) works only inside the cluster, and there is [no external IP]('<none>').
       output: true
       timeline:
-      - {at: 500ms, run: kubectl get service web | cut -c 1-43}
+      - {at: 500ms, run: kubectl get service web}
       duration: 2s
       show: [pod/default/client, pod/default/web-a]
       checks:

@@ -178,7 +178,7 @@ scene:
         than bigger ones. This HPA may choose [1 to 6 Pods]('Replicas:') (`minReplicas` to `maxReplicas`), and aims for
         the average Pod to use [50% of its CPU request]('averageUtilization'), the amount of CPU reserved for it.
       view: {diagram: deployment, focus: deployment/web}
-      manifest: {file: hpa.yaml, lines: "2, 5, 10-18"}
+      manifest: {file: hpa.yaml, lines: "2, 10-11, 15, 18"}
     - text: With [one client](deployment/default/load), the CPU usage is below the [target](horizontalpodautoscaler/*@spec.metrics), so one Pod is enough.
       passage: >-
         You apply the HPA while [one client](deployment/default/load) from the `load` Deployment calls the shop about
@@ -254,7 +254,7 @@ scene:
       show: [all]
   - name: No request
     failure: true
-    text: Without a CPU request, the HPA can't compute the utilization, and doesn't scale.
+    text: Without a [CPU request]('FailedGetResourceMetric'), the HPA can't compute the utilization, and doesn't scale.
     stages:
     - text: "The target is a percentage of the [CPU request]('cpu: 100m'). This edit removes that request."
       manifest: {file: no-request.yaml, from: web.yaml, lines: 15-16}
@@ -267,7 +267,7 @@ scene:
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
       timeline:
       - {at: 500ms, run: kubectl replace -f no-request.yaml}
-      - {at: 50s, run: "kubectl describe hpa web | grep -om1 'missing request for cpu'"}
+      - {at: 50s, run: kubectl describe hpa web}
       skip: [{from: 2s, to: 50s}]
       duration: 51s
       checks:

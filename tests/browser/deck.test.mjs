@@ -57,12 +57,11 @@ async function improvise(page, line) {
 test("long output scrolls from its start, and a slide with only text takes commands", async () => {
   const opened = await play();
   const { page } = opened;
-  const output = page.locator(".present-output pre");
+  const output = page.locator(".stage-card pre");
   await startDemo(page);
 
   await keys(page, "PageDown");
   await advanceUntil(page, output.filter({ hasText: /^Name:.*Allocatable:/s }));
-  assert.equal(await page.locator(".stage-card").count(), 0);
   await output.hover();
   await page.mouse.wheel(0, 200);
   await advanceUntil(page, () => output.evaluate((block) => block.scrollTop > 0));
@@ -81,7 +80,7 @@ test("a reload returns to the step of a slide, and a copy of its scene opens bes
   const { page } = opened;
   await startDemo(page);
   const deck = new URL(page.url()).hash.replace("slide-1/", "");
-  const secondStep = page.locator(".present-output pre", { hasText: /^Name:.*Allocatable:/s });
+  const secondStep = page.locator(".stage-card pre", { hasText: /^Name:.*Allocatable:/s });
   await keys(page, "PageDown");
   await advanceUntil(page, secondStep);
 

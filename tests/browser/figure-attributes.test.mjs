@@ -71,7 +71,7 @@ test("a figure without a terminal shows output and manifests, and Reset discards
   // No single fix gets this Pod a node, so the diagram offers to describe it.
   await run(`kubectl run large --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"fast"},"containers":[{"name":"large","image":"nginx","resources":{"requests":{"cpu":"64"}}}]}}'`);
   await frame.locator(".drawing [data-run^='kubectl describe']").click();
-  await frame.locator(".present-output", { hasText: "FailedScheduling" }).waitFor();
+  await frame.locator(".stage-card", { hasText: "FailedScheduling" }).waitFor();
 
   await frame.getByRole("button", { name: "Reset" }).click();
   await frame.locator(".last-output").waitFor({ state: "hidden" });

@@ -104,13 +104,3 @@ test("a short timeline leaves out the labels that it would have to cut", async (
   const isCut = (/** @type {Element} */ word) => word.clientWidth > 0 && word.scrollWidth > word.clientWidth;
   for (const word of await page.locator(".deed b > span:first-child").all()) assert.equal(await word.evaluate(isCut), false);
 });
-
-test("the scheduler's first card stays above the nodes", async () => {
-  const { page } = await open("#scene/scheduler", { width: 1366, height: 720 });
-  await advanceUntil(page, page.locator(".stage-card"));
-
-  const card = await page.locator(".stage-card").boundingBox();
-  const node = await page.locator('.canvas svg [data-key="node/node-3"]').first().boundingBox();
-  // It may touch the node's border.
-  assert.ok(card && node && card.y + card.height < node.y + 8, JSON.stringify({ card, node }));
-});

@@ -277,12 +277,12 @@ test("in Present mode, the diagram makes room for output", async () => {
   await present(page);
   await page.locator("#present-command").fill("kubectl get pods -o wide");
   await page.keyboard.press("Enter");
-  await page.locator(".present-output").waitFor();
+  await page.locator(".stage-card").waitFor();
   await settled(page);
 
   const drawing = await box(page, ".stage svg.drawing");
   assert.ok(drawing.y + drawing.height <= (await box(page, ".present-command")).y + 1);
-  assert.ok(drawing.y + drawing.height <= (await box(page, ".present-output")).y);
+  assert.ok(drawing.x + drawing.width <= (await box(page, ".stage-card")).x + 1);
 });
 
 test("in a narrow window, a lesson's editor is a tab above the terminal", async () => {

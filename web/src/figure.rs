@@ -11,6 +11,7 @@ use i18n::t;
 use protocol::{Action, Command, ROWS, SCENE, SCENES, SceneAddress, Stop, UserAction, View};
 use yew::prelude::*;
 
+use crate::activities::present::card;
 use crate::activities::present::command::{CommandLine, SceneLine};
 use crate::activities::present::scene_stage::scene_stage;
 use crate::app::App;
@@ -159,8 +160,11 @@ fn cluster(page: &Page, bus: &Bus) -> Html {
                     { deferred::panel(|| html! { <Terminal screen={page.terminal.clone()} elsewhere={terminal::elsewhere(page)} /> }) }
                 </section>
             } else {
+                if has_unseen_result(page) {
+                    { card::card_area(page, bus, None) }
+                }
                 <div class="scene-stage bare last-output" hidden={!has_unseen_result(page)}>
-                    <CommandLine terminal={page.terminal.clone()} scene={None::<SceneLine>}>{ Html::default() }</CommandLine>
+                    <CommandLine terminal={page.terminal.clone()} scene={None::<SceneLine>} on_card={card::shown_id(page)}>{ Html::default() }</CommandLine>
                 </div>
             }
             if has_timeline {

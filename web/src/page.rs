@@ -68,7 +68,7 @@ pub use notice_action::NoticeAction;
 pub use present::{Overlay, PresentAction, PresentState};
 pub use run::{OpeningState, RunState};
 pub use saving::use_saving_state;
-pub use scene::{OutputPlace, Picture};
+pub use scene::Picture;
 pub use scene_preview::{ClickedPart, SceneCheck, ScenePreviewAction, ScenePreviewState};
 pub use simulator::{CrashLog, Phase, REPORTS_MAX, SimulatorAction, SimulatorState};
 pub use sizes::{Divider, Sizes, WindowSize, is_window_narrow, window_size};

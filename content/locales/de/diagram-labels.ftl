@@ -99,7 +99,6 @@ shared-label-more = und { $count } weitere
 
 stage-card-output = Ausgabe
 stage-card-manifest = Manifest
-stage-card-excerpt = { $name } (Auszug)
 
 still-diagram = Diagramm: { $title }.
 still-failed-requests = { $failed } von { $total } fehlgeschlagen

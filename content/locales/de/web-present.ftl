@@ -41,7 +41,6 @@ present-skip-wait = Wartezeit überspringen
 present-skip-wait-hint = Die nächsten sechs Minuten in drei Sekunden abspielen
 present-full-screen = Vollbild einschalten
 present-full-screen-blocked = Der Browser hat das Vollbild blockiert. Klicke in das Fenster der Vorlesung und drücke dann F5.
-present-output-lines = { $count } Zeilen
 present-close-editor = Editor schließen
 present-lesson-text = Lektionstext ein- oder ausblenden
 present-open-scene = Diese Szene öffnen

@@ -92,7 +92,6 @@ shared-label-more = and { $count } more
 
 stage-card-output = Output
 stage-card-manifest = Manifest
-stage-card-excerpt = { $name } (excerpt)
 
 still-diagram = Diagram: { $title }.
 still-failed-requests = { $failed } of { $total } failed

@@ -41,7 +41,6 @@ present-skip-wait = Skip the wait
 present-skip-wait-hint = Play the next six minutes in three seconds
 present-full-screen = Enter full screen
 present-full-screen-blocked = The browser blocked full screen. Click the lecture's window, then press F5.
-present-output-lines = { $count } lines
 present-close-editor = Close editor
 present-lesson-text = Show or hide the lesson text
 present-open-scene = Open this scene

@@ -1,6 +1,7 @@
 //! Present mode, for the lecture and for any cluster. The title is at the top and the command
 //! and controls are at the bottom, so that nothing covers the diagram.
 
+pub mod card;
 mod choices;
 pub mod command;
 mod controls;
@@ -43,7 +44,7 @@ use scene_file::OpenCopy;
 pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
     html! {
         <>
-            <CommandLine terminal={page.terminal.clone()} scene={command::scene_line(page, bus)} skipped={commands_elsewhere(page)}>
+            <CommandLine terminal={page.terminal.clone()} scene={command::scene_line(page, bus)} on_card={card::shown_id(page)} skipped={commands_elsewhere(page)}>
                 { command::status(page, bus) }
             </CommandLine>
             { controls::controls(page, faults, bus) }

@@ -168,6 +168,7 @@ pub fn stage(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             }
             if page.screen() == Screen::Present {
                 { deferred::html_in(deferred::SCENE, || present::text_slide(page)) }
+                { deferred::html_in(deferred::SCENE, || present::card::card_area(page, bus, page.still_pane())) }
             }
         </>
     }
@@ -201,8 +202,11 @@ fn view(page: &Page, bus: &Bus) -> Html {
 
     let stop = page.run.time.story().map(|story| story.stops[story.at as usize].clone());
     let Picture { view, board, emphasis } = page.picture();
+    let pane = page
+        .still_pane()
+        .and_then(|_| deferred::SCENE.run(|| present::card::diagram_pane(page))?);
     html! {
-        <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene={page.activity.scene().is_some()} {selected} {stop}
+        <Canvas {view} {board} {emphasis} {pane} is_scene={page.activity.scene().is_some()} {selected} {stop}
             expanded={page.expanded()} hide_diagnosis={diagnosis.is_off()}
             playing={page.run.time.clock.playing} speed={page.run.time.clock.speed} presenting={page.screen() == Screen::Present}
             namespace={page.terminal.place.1.clone()} spotlight={page.present.spotlight}

@@ -4,6 +4,7 @@ use diagram::still::{NARROW, WIDE};
 use protocol::Stop;
 use yew::prelude::*;
 
+use crate::activities::present::card;
 use crate::activities::present::command::{self, CommandLine, SceneLine};
 use crate::page::terminal::screen::TerminalAction;
 use crate::page::{Action, Bus, Page, Picture};
@@ -48,7 +49,9 @@ pub fn use_article_commands(bus: &Bus) {
 /// Renders the diagram as its still has it, above the last command.
 pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
     let Picture { view, board, emphasis } = page.picture();
-    let pane = Some(if container.is_narrow { NARROW } else { WIDE });
+    let figure = if container.is_narrow { NARROW } else { WIDE };
+    let areas = card::figure_areas(page, figure);
+    let pane = Some(areas.diagram_size());
     let line = command::scene_line(page, bus).map(SceneLine::without_controls);
 
     html! {
@@ -56,11 +59,12 @@ pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
             if page.run.time.is_split() {
                 { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus, pane)) }
             } else {
-                <Canvas {view} {board} {emphasis} {pane} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
+                <Canvas {view} {board} {emphasis} {pane} is_scene={areas.is_stacked()} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
                     stop={None::<Stop>} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
             }
+            { card::card_area(page, bus, Some(figure)) }
             { toasts(page, bus) }
-            <CommandLine terminal={page.terminal.clone()} scene={line}>{ command::status(page, bus) }</CommandLine>
+            <CommandLine terminal={page.terminal.clone()} scene={line} on_card={card::shown_id(page)}>{ command::status(page, bus) }</CommandLine>
         </div>
     }
 }

@@ -32,6 +32,9 @@ pub struct PresentState {
     pub shows_editor: bool,
     /// Whether the lesson's text is shown beside the diagram.
     pub shows_lesson_text: bool,
+    /// The ID of the user's first command since the stage or the screen changed, or the output was
+    /// closed. Only the output from that command on may appear beside the diagram.
+    pub first_improvised: Option<u32>,
     /// The file of a scene that is about to open in the editor.
     pub copied_scene: Option<Rc<str>>,
     /// The still that the page has taken over from, until the user moves on.
@@ -39,10 +42,11 @@ pub struct PresentState {
 }
 
 impl PresentState {
-    /// Turns off the spotlight and closes the editor when the scene or the screen changes.
+    /// Turns off the spotlight, and closes the editor and the output, when the scene or the screen changes.
     pub(super) fn close_panels(&mut self) {
         self.spotlight = false;
         self.shows_editor = false;
+        self.first_improvised = None;
         self.copied_scene = None;
     }
 }
@@ -79,6 +83,8 @@ pub enum PresentAction {
     NotesWindow(bool),
     /// Opens an overlay, or closes it.
     Overlay(Option<Overlay>),
+    /// Closes the output of the user's commands.
+    CloseOutput,
     /// Shows or hides the lesson's text.
     LessonText(bool),
     /// Discards the share link, because a newer one is being created.
@@ -150,6 +156,7 @@ impl Page {
                 }
                 self.present.overlay = overlay;
             }
+            PresentAction::CloseOutput => self.present.first_improvised = None,
             PresentAction::LessonText(is_shown) => self.present.shows_lesson_text = is_shown,
             PresentAction::ForgetLink => self.present.link = None,
             PresentAction::Spotlight(is_on) => self.present.spotlight = is_on,

@@ -4,25 +4,12 @@ use std::rc::Rc;
 
 use diagram::{Board, Emphasis};
 use protocol::{
-    FIRST_OWN_SCENE, Key, Micros, PartSelector, SceneAddress, SceneCommand, StageCard,
-    StageOutline, Subject, Subscription, View,
+    Key, Micros, SceneAddress, SceneCommand, StageCard, StageOutline, Subject, Subscription, View,
 };
 
 use super::Page;
 use super::terminal::entry::Entry;
 use crate::platform::{deferred, query};
-
-/// The longest output that a card has room for on a phone, in bytes.
-const CARD_BYTES_MAX: usize = 800;
-
-/// Where a stage shows its command's output.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OutputPlace {
-    /// On a card over the diagram.
-    Card,
-    /// In the command line's block, which scrolls.
-    Block,
-}
 
 /// What the canvas draws.
 #[derive(Clone, Debug, PartialEq)]
@@ -102,39 +89,26 @@ impl Page {
         self.present.lecture.stage_at(scene.address)
     }
 
-    /// Returns the output that the stage shows and its place, until the user runs a command.
-    pub fn stage_output(&self) -> Option<(OutputPlace, String)> {
-        let latest = self.terminal.tab().entries.iter().rfind(|entry| !entry.echo);
-        let is_users = latest.is_some_and(|entry| Some(entry.id) != self.run.scene.last_command);
-        let stage = self.emphasized_stage()?;
-        if is_users || stage.card != Some(StageCard::Output) {
-            return None;
-        }
+    /// Returns the stage that the worker has opened, even if the user has changed its cluster or its
+    /// diagram since. A task has no stage.
+    pub fn open_stage(&self) -> Option<&StageOutline> {
+        let scene = self.activity.scene().filter(|scene| scene.status.task.is_none())?;
+        self.present.lecture.stage_at(scene.address)
+    }
 
-        let output = latest.map(|entry| entry.text()).unwrap_or_default();
-        let is_long =
-            output.len() > CARD_BYTES_MAX || output.lines().count() > StageCard::LINES_MAX;
-        // A card appears only at the stage's end, which is too late for the lines of a watch.
-        let scene = self.activity.scene()?;
-        let is_watch =
-            latest.is_some_and(|entry| entry.code.is_none()) || output.trim_end().ends_with("^C");
-        let is_streaming = is_watch && !output.is_empty() && !scene.status.is_finished;
-
-        // A test checks that the cards of the built-in scenes fit.
-        let is_own = scene.address.scene >= FIRST_OWN_SCENE;
-        let needs_block = is_own && (is_streaming || is_long && !highlights(stage, &output));
-        Some((if needs_block { OutputPlace::Block } else { OutputPlace::Card }, output))
+    /// Returns the command whose output the stage shows, until the user runs one.
+    pub fn stage_command(&self) -> Option<&Entry> {
+        let latest = self.terminal.tab().entries.iter().rfind(|entry| !entry.echo)?;
+        let is_scenes = Some(latest.id) == self.run.scene.last_command;
+        let shows_output = self.open_stage()?.card == Some(StageCard::Output);
+        // The replay that leads to the stage runs other commands.
+        let has_begun = self.run.scene.transition.is_none();
+        (is_scenes && shows_output && has_begun).then_some(latest)
     }
 
     fn emphasis(&self) -> Option<Emphasis> {
-        let mut stage = self.emphasized_stage()?.clone();
-        let output = match self.stage_output() {
-            Some((OutputPlace::Card, output)) => output,
-            _ => {
-                stage.card.take_if(|card| *card == StageCard::Output);
-                String::new()
-            }
-        };
+        let stage = self.emphasized_stage()?.clone();
+        let output = self.stage_command().map(Entry::text).unwrap_or_default();
         // A still stage would otherwise be drawn twice.
         let is_finished = self.activity.scene()?.status.is_finished || stage.start == stage.end;
         Some(Emphasis { stage, output, is_finished })
@@ -198,17 +172,11 @@ impl Page {
     }
 }
 
-/// Returns whether a stage names some words of its output, which only a card can highlight.
-fn highlights(stage: &StageOutline, output: &str) -> bool {
-    let named = stage.sentence.iter().flat_map(|phrase| &phrase.parts);
-    named.chain(&stage.show).chain(&stage.point).any(|part| {
-        matches!(part, PartSelector::Text { within, words } if within.is_empty() && output.contains(words))
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use protocol::{SceneMessage, SceneOutline, SceneStatus, StepOutline, TerminalMessage};
+    use protocol::{
+        FIRST_OWN_SCENE, SceneMessage, SceneOutline, SceneStatus, StepOutline, TerminalMessage,
+    };
 
     use super::*;
     use crate::page::terminal::screen::TerminalAction;
@@ -290,15 +258,9 @@ mod tests {
         assert_eq!(emphasized_start(&page), None);
     }
 
-    /// Opens one of the user's scenes, whose only stage shows this output and points at "Pending".
+    /// Opens one of the user's scenes, whose only stage shows this output.
     fn page_with_output(text: &str) -> Page {
-        page_with_exit_code(text, Some(0))
-    }
-
-    fn page_with_exit_code(text: &str, code: Option<i32>) -> Page {
-        let point = vec![PartSelector::Text { within: String::new(), words: "Pending".into() }];
-        let stages =
-            vec![StageOutline { card: Some(StageCard::Output), point, ..Default::default() }];
+        let stages = vec![StageOutline { card: Some(StageCard::Output), ..Default::default() }];
         let steps = vec![StepOutline { stages, ..StepOutline::default() }];
         let scenes = vec![SceneOutline { steps, ..Default::default() }; FIRST_OWN_SCENE + 1];
 
@@ -312,51 +274,26 @@ mod tests {
             mentions: Vec::new(),
             fresh: false,
             reads: None,
-            code,
+            code: Some(0),
         });
         page
     }
 
-    fn has_card(page: &Page) -> bool {
-        page.emphasis().is_some_and(|emphasis| emphasis.stage.card.is_some())
-    }
-
     #[test]
-    fn long_output_leaves_the_card_and_stays_whole() {
-        assert!(has_card(&page_with_output(&"web\n".repeat(12))));
-
-        for text in ["web\n".repeat(13), "web ".repeat(300) + "end\n"] {
-            let page = page_with_output(&text);
-            assert!(!has_card(&page));
-            assert_eq!(page.stage_output(), Some((OutputPlace::Block, text)));
-        }
-    }
-
-    #[test]
-    fn a_watch_shows_its_lines_in_the_block_until_the_stage_ends() {
-        let place = |page: &Page| page.stage_output().unwrap().0;
-        assert_eq!(place(&page_with_exit_code("", None)), OutputPlace::Card);
-
-        for (text, code) in [("web\n", None), ("web\n^C\n", Some(130))] {
-            let mut page = page_with_exit_code(text, code);
-            assert_eq!(place(&page), OutputPlace::Block);
-
-            let status = protocol::SceneStatus { is_finished: true, ..Default::default() };
-            page.scene_changed(SceneMessage::Status(status));
-            assert_eq!(place(&page), OutputPlace::Card);
-        }
-    }
-
-    #[test]
-    fn long_output_keeps_the_card_if_the_stage_points_at_it() {
-        assert!(has_card(&page_with_output(&("web\n".repeat(13) + "Status: Pending\n"))));
-    }
-
-    #[test]
-    fn a_command_of_the_user_removes_the_output_card() {
+    fn a_stage_shows_its_output_until_the_user_runs_a_command() {
         let mut page = page_with_output("web\n");
+        assert_eq!(page.stage_command().map(Entry::text).as_deref(), Some("web\n"));
+
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl get nodes".into() });
-        assert!(!has_card(&page));
+        assert_eq!((page.stage_command(), page.present.first_improvised), (None, Some(1)));
+    }
+
+    #[test]
+    fn the_next_stage_closes_the_output_of_the_user() {
+        let mut page = page();
+        page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl get nodes".into() });
+        page.continue_scene(address(0, 1), None);
+        assert_eq!(page.present.first_improvised, None);
     }
 
     #[test]

@@ -35,6 +35,7 @@ impl Page {
         }
         if let TerminalAction::Run { id, .. } = action {
             self.run.submission = None;
+            self.present.first_improvised.get_or_insert(id);
             // Opening the terminal would move or cover the diagram that the command changes.
             if self.shows(Tab::Diagram) && !self.shows(Tab::Terminal) {
                 self.layout.background_command = Some(id);

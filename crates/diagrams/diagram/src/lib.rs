@@ -11,6 +11,7 @@
 mod area;
 mod batch;
 mod board;
+mod card;
 mod cells;
 pub mod diagrams;
 mod differences;
@@ -33,6 +34,7 @@ mod text;
 pub use area::Area;
 pub use batch::{BATCH_FROM, CHIPS};
 pub use board::{Board, Slot};
+pub use card::{Card, CardLayout, CardRow, FigureAreas};
 pub use cells::{Cell, Cells};
 pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};

@@ -5,6 +5,7 @@
 
 use std::ops::RangeInclusive;
 
+use crate::area::Area;
 use crate::batch::BATCH_FROM;
 use crate::board::Board;
 use crate::diagrams::TOP;
@@ -14,9 +15,13 @@ use crate::scene::{Folding, Scene, Size};
 const LAYOUT_MIN: Size = Size { w: 900.0, h: 372.0 };
 /// The same for a pane that is a column, which has height to make up for the width.
 const COLUMN_LAYOUT_MIN: Size = Size { w: 750.0, h: 520.0 };
+/// The same for a scene's stage, whose text then keeps its size beside a card.
+const STAGE_LAYOUT_MIN: Size = Size { w: 800.0, h: 372.0 };
 /// The same for one of two diagrams, which may shrink to this share of its largest scale.
 const HALF_LAYOUT_MIN: Size = Size { w: 450.0, h: 214.0 };
 const HALF_SCALE_SHARE_MIN: f64 = 0.7;
+/// The height below which a phone's diagrams leave out parts. Above a card, a stage scrolls instead.
+const PHONE_STAGE_H_MIN: f64 = 436.0;
 const SCALE_MAX: f64 = 3.0;
 /// The scale at which the smallest text is 16 pixels, for reading from a distance.
 pub const PROJECTED_SCALE: f64 = 4.0 / 3.0;
@@ -49,9 +54,15 @@ pub fn fill(
 /// Like [`fill`], for a stage of a scene. An audience can't scroll, so a diagram that doesn't fit at
 /// the projected scale isn't enlarged.
 pub fn fill_stage(board: &Board, pane: Size, layout: &dyn Fn(Size) -> Scene) -> (Scene, f64) {
-    let projected = match board.is_half {
-        true => fill_half(board, pane, layout),
-        false => fill(board, pane, scale_for(pane).min(PROJECTED_SCALE), layout),
+    let is_phone = Area { w: pane.w, ..Area::default() }.is_narrow();
+    let projected = if board.is_half {
+        fill_half(board, pane, layout)
+    } else if is_phone {
+        let h = pane.h.max(PHONE_STAGE_H_MIN);
+        (at_scale(Size { h, ..pane }, 1.0, layout), 1.0)
+    } else {
+        let largest = scale_for(pane).max(scale_within(pane, STAGE_LAYOUT_MIN));
+        fill_between(board, pane, largest.min(PROJECTED_SCALE)..=largest, layout)
     };
     match projected {
         (scene, scale) if scale <= 1.0 || scene.fits(pane, scale) => (scene, scale),

@@ -5,6 +5,7 @@
 //! can have many stills in any theme. It needs [`TOKENS`], [`style`] and [`symbols`] once.
 
 mod article;
+mod card;
 mod drawing;
 mod futures;
 mod part_targets;
@@ -16,7 +17,10 @@ use protocol::{Answer, FutureSide, StageCard, StageOutline, StatusIcon, View};
 
 use crate::diagrams::{TOP, application};
 use crate::svg::escaped;
-use crate::{Board, DEFS, Emphasis, STYLE, Scene, Size, at_scale, fill_stage, layout, svg, whole};
+use crate::{
+    Board, CardLayout, DEFS, Emphasis, Emphasized, FigureAreas, STYLE, Scene, Size, at_scale,
+    fill_stage, layout, svg, whole,
+};
 pub use article::for_article;
 pub use futures::future_pane;
 pub use viewer::{Simulator, Viewer};
@@ -58,6 +62,32 @@ pub struct Still {
     pub command: Option<LastCommand>,
 }
 
+/// How a still shows a diagram that is taller than its box.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fitting {
+    /// It scrolls to the stage's parts, as in Present mode.
+    Lecture,
+    /// It shrinks, because in a chapter a swipe scrolls the text. Above a card, it scrolls instead.
+    Chapter,
+    /// It always shrinks.
+    Whole,
+}
+
+/// A still, laid out for one pane.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StillLayout {
+    /// The places of the diagram and the card.
+    pub areas: FigureAreas,
+    /// The diagram without the stage's emphasis.
+    pub plain: Scene,
+    /// The diagram with it.
+    pub emphasized: Emphasized,
+    /// The diagram's scale.
+    pub scale: f64,
+    /// The card, if the stage has one.
+    pub card: Option<CardLayout>,
+}
+
 /// A command that a scene has run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LastCommand {
@@ -72,25 +102,43 @@ pub struct LastCommand {
 impl Still {
     /// Returns an `<svg>` element for an HTML page, laid out as the live diagram is in this pane.
     ///
-    /// A tall diagram shrinks, because in a chapter a swipe scrolls the text. Each handle is an
-    /// element whose `data-handle` is the label of the live handle's button.
+    /// Each handle is an element whose `data-handle` is the label of the live handle's button.
     pub fn html(&self, pane: Size) -> String {
-        self.element(figure_layout(self.view, &self.board, pane), pane)
+        self.element(pane, Fitting::Chapter)
     }
 
-    /// Like [`Still::html`], but a tall diagram scrolls to the stage's parts, as in Present mode.
+    /// Like [`Still::html`], for Present mode.
     pub fn lecture_html(&self, pane: Size) -> String {
-        self.element(stage_layout(self.view, &self.board, pane), pane)
+        self.element(pane, Fitting::Lecture)
     }
 
-    fn element(&self, (scene, scale): (Scene, f64), pane: Size) -> String {
+    /// Divides a pane between the diagram and the card, and lays out both.
+    pub fn layout(&self, pane: Size, fitting: Fitting) -> StillLayout {
+        let emphasis = self.emphasis.as_ref();
+        let areas = FigureAreas::new(pane, emphasis.and_then(|it| it.stage.card_space));
+        let size = areas.diagram_size();
+
+        let (plain, scale) = match fitting {
+            Fitting::Chapter if !areas.is_stacked() => figure_layout(self.view, &self.board, size),
+            Fitting::Chapter | Fitting::Lecture => stage_layout(self.view, &self.board, size),
+            Fitting::Whole => whole(self.view, &self.board, size),
+        };
+        let emphasized = match emphasis {
+            Some(emphasis) => plain.emphasize(emphasis, size.h / scale),
+            None => Emphasized { scene: plain.clone(), ..Emphasized::default() },
+        };
+        let card = emphasis.and_then(Emphasis::card).map(|card| card.layout(areas.card));
+        StillLayout { areas, plain, emphasized, scale, card }
+    }
+
+    fn element(&self, pane: Size, fitting: Fitting) -> String {
         format!(
             "<svg class=\"drawing still-drawing\" viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"{}\" data-arrangement=\"{}\">{}</svg>",
             pane.w,
             pane.h,
             escaped(&self.description()),
             escaped(&self.arrangement()),
-            self.draw(scene, scale, pane),
+            self.draw(pane, fitting),
         )
     }
 
@@ -111,8 +159,7 @@ impl Still {
             Answer { mark: StatusIcon::Plain, text: self.sentence(), ..Answer::default() };
         let file = svg(&background, &headline, &format!("{TOKENS}{}", style()));
 
-        let (scene, scale) = whole(self.view, &self.board, pane);
-        let diagram = self.draw(scene, scale, pane);
+        let diagram = self.draw(pane, Fitting::Whole);
         let start = file.trim_end_matches("</svg>");
         format!("{start}<g transform=\"translate(0 {TOP})\">{diagram}</g></svg>")
     }
@@ -132,7 +179,7 @@ impl Still {
             parts.push(self.board.answer.text.clone());
         }
         parts.extend(self.futures.iter().map(|(side, _)| futures::description(side)));
-        parts.extend(self.emphasis.as_ref().and_then(Emphasis::card_text));
+        parts.extend(self.emphasis.as_ref().and_then(Emphasis::card).map(|card| card.text()));
         parts.join(" ")
     }
 
@@ -153,20 +200,17 @@ impl Still {
         format!("<p class=\"still-command\">{code} <samp{class}>{last_line}</samp></p>")
     }
 
-    fn draw(&self, scene: Scene, scale: f64, pane: Size) -> String {
+    fn draw(&self, pane: Size, fitting: Fitting) -> String {
         if !self.futures.is_empty() {
             return futures::draw(self.view, &self.futures, pane);
         }
 
-        let (scene, scroll_top) = match &self.emphasis {
-            Some(emphasis) => {
-                let emphasized = scene.emphasize(emphasis, pane.h / scale);
-                (emphasized.scene, emphasized.scroll_top)
-            }
-            None => (scene, 0.0),
-        };
-        let content = drawing::parts(&scene) + &drawing::handles(&scene);
-        drawing::viewport(drawing::area_of(pane), scale, scroll_top, &content)
+        let StillLayout { areas, emphasized, scale, card, .. } = self.layout(pane, fitting);
+        let content = drawing::parts(&emphasized.scene) + &drawing::handles(&emphasized.scene);
+        let mut elements =
+            drawing::viewport(areas.diagram, scale, TOP + emphasized.scroll_top, &content);
+        elements.extend(card.as_ref().map(card::draw));
+        elements
     }
 }
 

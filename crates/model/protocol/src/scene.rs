@@ -1,5 +1,6 @@
 //! The built-in scenes and the user's own: their addresses, their text, and the commands that play them.
 
+mod card;
 mod link;
 mod stage;
 
@@ -9,7 +10,8 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use crate::{Micros, Subscription};
-pub use stage::{PartSelector, Phrase, PredictionRole, SceneChoice, StageCard, StageOutline};
+pub use card::{CardLine, CardSpace, StageCard};
+pub use stage::{PartSelector, Phrase, PredictionRole, SceneChoice, StageOutline};
 
 /// The URL fragment prefix of a scene.
 pub const SCENE: &str = "#scene/";

@@ -4,7 +4,7 @@
 //! `cargo run --package session --example stages -- OUT.html FILE [parts] [SCREEN]`
 //!
 //! `parts` lists the keys, fields and texts that each stage can select. `SCREEN` is the window size
-//! to draw and list, such as `360x600`.
+//! to draw and list, such as `360x600`, or `wide-chapter` or `narrow-chapter`.
 
 // The tests use more of these modules.
 #![allow(dead_code)]
@@ -23,8 +23,8 @@ mod task;
 use std::error::Error;
 
 use diagram::Scene;
-use protocol::StageOutline;
-use stages::SCREENS;
+use diagram::still::{self, Fitting, Still};
+use stages::{SCREENS, Screen};
 
 const USAGE: &str = "usage: stages OUT.html FILE [parts] [SCREEN]";
 
@@ -39,7 +39,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let reports = scene.verify()?;
     let results = reports.iter().zip(stages::play(&scene, protocol::FIRST_OWN_SCENE));
 
-    let mut html = sheet::head();
+    let mut html = sheet::head() + &format!("<style>{}</style>", still::style());
     let mut listed = Vec::new();
     let mut problem_count = 0;
     for ((address, stage), (report, (picture, errors))) in scene.stages(0).zip(results) {
@@ -50,15 +50,13 @@ fn main() -> Result<(), Box<dyn Error>> {
             problem_count += 1;
         }
 
-        let (plain, shown, scale) = picture.draw(screen);
         if has_option("parts") {
-            let parts = parts_of(&plain);
+            let parts = parts_of(&picture.layout(screen.size, screen.fitting).plain);
             let new = parts.iter().filter(|part| !listed.contains(*part));
             new.for_each(|part| println!("  {part}"));
             listed = parts;
         }
-        let caption = format!("<p>{number} {}</p>", sentence(stage));
-        html += &sheet::figure(screen, &caption, &shown.scene, scale, shown.scroll_top);
+        html += &figure(&picture, screen, &format!("{number} {}", still::sentence_html(stage)));
     }
 
     if let (Some(task), Some(report)) = (&scene.chapter.task, reports.last()) {
@@ -72,8 +70,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             problem_count += 1;
         }
 
-        let (plain, _, scale) = solved.picture.draw(screen);
-        html += &sheet::figure(screen, "<p>Task</p>", &plain, scale, 0.0);
+        html += &figure(&solved.picture, screen, "Task");
     }
 
     std::fs::write(out, html)?;
@@ -97,12 +94,16 @@ fn parts_of(scene: &Scene) -> Vec<String> {
     parts
 }
 
-fn sentence(stage: &StageOutline) -> String {
-    let mut html = String::new();
-    for (phrase, color) in stage.colored_phrases() {
-        html.extend(color.map(|color| format!("<b style='color: var(--part-{color})'>")));
-        phrase.text.chars().for_each(|c| base::xml::push_escaped(&mut html, c));
-        html.extend(color.map(|_| "</b>"));
-    }
-    html
+/// Returns a still below the HTML `caption`.
+fn figure(picture: &Still, screen: Screen, caption: &str) -> String {
+    let drawing = match screen.fitting {
+        Fitting::Lecture => picture.lecture_html(screen.size),
+        Fitting::Chapter | Fitting::Whole => picture.html(screen.size),
+    };
+    format!(
+        "<figure style='width: {}px'><p>{caption}</p><div style='height: {}px'>{drawing}</div>{}</figure>",
+        screen.size.w,
+        screen.size.h,
+        still::symbols(&drawing),
+    )
 }

@@ -6,31 +6,24 @@ use std::rc::Rc;
 
 use base::shell_lines::joined_lines;
 use i18n::t;
-use protocol::{
-    Command, FIRST_OWN_SCENE, FollowCommand, FuturesCommand, SceneAddress, TerminalCommand,
-    TimeCommand,
-};
+use protocol::{Command, FollowCommand, FuturesCommand, TerminalCommand, TimeCommand};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::card::inline_output;
 use super::{choices, notices, on_move, skip_wait};
 use crate::kit::display::minutes;
 use crate::kit::icon::{self, icon};
 use crate::kit::readline::History;
-use crate::page::terminal::entry::{Entry, one_line};
+use crate::page::terminal::entry::Entry;
 use crate::page::terminal::screen::{TerminalActivity, TerminalScreen};
-use crate::page::{Action, Bus, LayoutAction, Move, OutputPlace, Page};
+use crate::page::{Action, Bus, LayoutAction, Move, Page};
 use crate::places::history::bookmarks;
 use crate::places::terminal::{asks_for_command, shown_command};
 use crate::platform::focus::{DIAGRAM, focus};
 use crate::widgets::buttons;
 use crate::widgets::follow::Follow;
 use crate::widgets::prompt::{Prompt, PromptOptions, Reader, key_press, use_prompt};
-
-/// How many lines the smallest block of output shows at once.
-const VISIBLE_LINES_MIN: usize = 6;
-/// The longest command and output that fit on one line together, in characters.
-const LINE_CHARS_MAX: usize = 104;
 
 /// Properties of [`CommandLine`].
 #[derive(Clone, PartialEq, Properties)]
@@ -39,6 +32,8 @@ pub struct CommandLineProps {
     pub terminal: Rc<TerminalScreen>,
     /// What the open scene adds, if there is one.
     pub scene: Option<SceneLine>,
+    /// The ID of the command whose output is on the card.
+    pub on_card: Option<u32>,
     /// How many of the last commands didn't lead to the displayed cluster.
     #[prop_or_default]
     pub skipped: usize,
@@ -49,11 +44,8 @@ pub struct CommandLineProps {
 /// What a scene's stage changes about the command line.
 #[derive(Clone, PartialEq)]
 pub struct SceneLine {
-    address: SceneAddress,
     /// The ID of the scene's own last command.
     command: Option<u32>,
-    /// Where the stage shows that command's output, if it does.
-    output: Option<OutputPlace>,
     /// Whether that command is about something else than the stage.
     hides_command: bool,
     choices: Option<Html>,
@@ -67,22 +59,6 @@ impl SceneLine {
         entry.echo || self.command == Some(entry.id)
     }
 
-    /// Returns what stands beside the scene's own command, or `None` if its output needs a block.
-    ///
-    /// A built-in scene's output takes no space from the diagram. In a user's scene or on a slide, output
-    /// that is too long for a card does. So does an error, because its last line rarely has the cause.
-    fn inline_output(&self, entry: &Entry, can_open_block: bool) -> Option<String> {
-        if self.output == Some(OutputPlace::Card) {
-            Some(String::new())
-        } else if can_open_block && self.output == Some(OutputPlace::Block) {
-            None
-        } else if can_open_block && entry.has_failed() && self.address.scene >= FIRST_OWN_SCENE {
-            inline_output(entry)
-        } else {
-            Some(last_line(entry))
-        }
-    }
-
     /// Leaves out the prediction's choices, and the warning about Next.
     pub fn without_controls(self) -> SceneLine {
         SceneLine { choices: None, warning: None, ..self }
@@ -91,18 +67,16 @@ impl SceneLine {
 
 /// Returns what the open scene changes about the command line.
 pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
-    let address = page.activity.scene()?.address;
+    page.activity.scene()?;
     Some(SceneLine {
-        address,
         command: page.scene_command().map(|entry| entry.id),
-        output: page.stage_output().map(|(place, _)| place),
         hides_command: page.emphasized_stage().is_some_and(|it| it.hides_command),
         choices: choices::choices(page, bus),
         warning: notices::projected_warning(page),
     })
 }
 
-/// Renders the line. Longer output takes space from the diagram until it's closed.
+/// Renders the line. Longer output is on the [card](super::card).
 #[component]
 pub fn CommandLine(props: &CommandLineProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
@@ -111,30 +85,12 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
     let scene = props.scene.as_ref();
     let choices = scene.and_then(|scene| scene.choices.clone());
 
-    // The output of a command from before the presentation, or from an earlier stage, is closed,
-    // unless this stage shows it.
-    let last_id = entry.map(|entry| entry.id);
-    let closed = use_state_eq(|| last_id);
-    {
-        let closed = closed.setter();
-        let is_shown = scene.is_some_and(|scene| scene.output.is_some());
-        let earlier = if is_shown { None } else { last_id };
-        use_effect_with(scene.map(|scene| scene.address), move |_| closed.set(earlier));
-    }
-    // A stage that plays again empties the terminal, and then uses the same IDs.
-    if last_id.is_none() {
-        closed.set(None);
-    }
-
     let entry =
         entry.filter(|entry| !scene.is_some_and(|it| it.hides_command && it.has_run(entry)));
-    let can_open_block = props.skipped == 0 && *closed != last_id;
-    let inline = entry.and_then(|entry| match scene {
-        Some(scene) if scene.has_run(entry) => scene.inline_output(entry, can_open_block),
-        _ if choices.is_some() => None,
-        _ => inline_output(entry),
+    let inline = entry.filter(|entry| props.on_card != Some(entry.id)).and_then(|entry| {
+        let is_scenes = scene.is_some_and(|scene| scene.has_run(entry));
+        if is_scenes { Some(last_line(entry)) } else { inline_output(entry) }
     });
-    let block = if inline.is_none() && can_open_block { entry } else { None };
     let failed = entry.filter(|entry| entry.has_failed()).map(|_| "failed");
 
     // The field keeps the focus after Enter, or a corrected command would act as shortcuts. It then
@@ -192,33 +148,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                 </div>
                 { props.children.clone() }
             </div>
-            if let Some(entry) = block {
-                { output_block(entry, Callback::from(move |_| closed.set(last_id))) }
-            }
         </section>
-    }
-}
-
-/// Renders all of a command's output, in a block that scrolls.
-fn output_block(entry: &Entry, onclose: Callback<MouseEvent>) -> Html {
-    let mut text = entry.text();
-    let count = entry.dropped + text.lines().count();
-    let has_header = text.lines().next().is_some_and(|line| !line.contains(char::is_lowercase));
-    if entry.dropped > 0 {
-        text = format!("{}\n{text}", t!("web-terminal-dropped", rows = entry.dropped));
-    }
-
-    // The end has a running command's prompt or latest line, and a failed command's error.
-    let shows_end = entry.code != Some(0);
-    let class = classes!(has_header.then_some("is-table"), shows_end.then_some("shows-end"));
-    html! {
-        <div class={classes!("present-output", entry.has_failed().then_some("failed"))}>
-            <pre key={entry.id} {class} tabindex="0" role="region" aria-label={t!("web-terminal-output")}>{ text }</pre>
-            <button type="button" id="close-output" class="button" onclick={onclose}>{ t!("web-close") }</button>
-            if count > VISIBLE_LINES_MIN {
-                <p class="quiet">{ t!("present-output-lines", count) }</p>
-            }
-        </div>
     }
 }
 
@@ -228,13 +158,6 @@ fn command(entry: &Entry) -> Html {
         Some(comment) => html! { <code class="comment">{ comment }</code> },
         None => html! { <code title={entry.line.clone()}>{ joined_lines(&entry.line) }</code> },
     }
-}
-
-/// Returns a command's output, if that fits beside it.
-fn inline_output(entry: &Entry) -> Option<String> {
-    // The command's type is larger.
-    let used = entry.line.chars().count() * 6 / 5;
-    one_line(entry).filter(|it| it.is_empty() || used + it.chars().count() <= LINE_CHARS_MAX)
 }
 
 /// Returns the last line that a command itself printed, even if the scene then interrupted it.

@@ -7,7 +7,7 @@ use i18n::t;
 use yew::prelude::*;
 
 use super::command::{self, CommandLine};
-use super::{colored_sentence, has_long_text, on_move, sentence, steps};
+use super::{card, colored_sentence, has_long_text, on_move, sentence, steps};
 use crate::kit::display::minutes;
 use crate::kit::icon::{self, icon};
 use crate::page::{Bus, Move, Page, Picture};
@@ -43,11 +43,12 @@ pub fn scene_stage(page: &Page, bus: &Bus, controls: Html) -> Html {
             if page.run.time.is_split() {
                 { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus, None)) }
             } else {
-                <Canvas {view} {board} {emphasis} pane={page.still_pane()} is_scene=true selected={page.run.details.selected.clone()} playing={clock.playing} speed={clock.speed} {stop}
+                <Canvas {view} {board} {emphasis} pane={card::diagram_pane(page)} is_scene=true selected={page.run.details.selected.clone()} playing={clock.playing} speed={clock.speed} {stop}
                     presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} manifest={page.manifest()} {waiting} />
             }
+            { card::card_area(page, bus, page.still_pane()) }
             { toasts(page, bus) }
-            <CommandLine terminal={page.terminal.clone()} scene={command::scene_line(page, bus)}>
+            <CommandLine terminal={page.terminal.clone()} scene={command::scene_line(page, bus)} on_card={card::shown_id(page)}>
                 { command::status(page, bus) }
                 { type_button() }
             </CommandLine>

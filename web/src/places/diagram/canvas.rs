@@ -208,7 +208,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let diagnosis = props.board.answer.text.as_str();
     let sentence = if props.view.is_inside() { diagnosis } else { counts.as_str() };
     let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
-    let has_stage_card = props.emphasis.as_ref().is_some_and(|it| it.stage.card.is_some());
+    let has_stage_card = props.emphasis.as_ref().is_some_and(|it| it.stage.card_space.is_some());
     let example =
         if props.waiting.is_none() { props.board.answer.example.as_deref() } else { None };
 
@@ -230,9 +230,6 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                 <SvgDefs />
             }
             <p id={summary_id} class="unseen">{ table::after_sentence(diagnosis, counts) }</p>
-            if let Some(emphasis) = &emphasis {
-                { deferred::html_in(deferred::SCENE, || emphasis::card_for_screen_readers(emphasis)) }
-            }
             if props.half.is_none() {
                 <Summary view={props.view} answer={props.board.answer.clone()} hide_diagnosis={props.hide_diagnosis}>
                     if !props.whole {

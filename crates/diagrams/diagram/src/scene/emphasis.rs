@@ -3,31 +3,28 @@
 //! It works on keys, fields, text and geometry alone, so a layout needs no code for it, and nothing
 //! moves from one stage to the next.
 
-mod card;
 mod fading;
 mod geometry;
+mod marks;
 mod parts;
-mod point;
 #[cfg(test)]
 mod tests;
 
 use std::rc::Rc;
 
-use protocol::{Item, LineChange, PartSelector, StageCard, StageOutline};
+use protocol::{Item, PartSelector, StageOutline};
 
 use super::{Part, PlacedKnob, Scene};
 use crate::area::Area;
 use crate::board::Board;
+use crate::card::Card;
 use crate::diagrams::TOP;
 use crate::shapes::{ASKED, is_system};
-use card::Card;
-use geometry::{Obstacles, bounds, is_arrowhead, shared_surface};
+use geometry::shared_surface;
+use marks::{Mark, RING_GAP};
 use parts::Found;
-use point::Callout;
 
-/// The gap between a part and its outline.
-const RING_GAP: f64 = 3.5;
-/// The share of a part that must be in view and uncovered, for it to count as visible.
+/// The share of a part that must be in view, for it to count as visible.
 const VISIBLE_SHARE_MIN: f64 = 0.8;
 
 /// A stage, and how far it has played.
@@ -54,28 +51,13 @@ impl Emphasis {
             }
         };
 
-        let stage = &self.stage;
-        let mentioned = stage.sentence.iter().flat_map(|phrase| &phrase.parts);
-        let mut selectors = mentioned.chain(&stage.show).chain(&stage.point);
+        let mut selectors = self.stage.named_parts();
         selectors.any(|selector| board.items().any(|item| is_system(item) && names(selector, item)))
     }
 
-    /// Returns the text of the stage's card, for those who can't see the drawing.
-    pub fn card_text(&self) -> Option<String> {
-        let StageCard::Manifest { file, lines, .. } = self.stage.card.as_ref()? else {
-            return Some(self.output.clone());
-        };
-
-        let mut text = file.clone();
-        for (change, line) in lines {
-            text.push_str(match change {
-                Some(LineChange::Added) => "\n+ ",
-                Some(LineChange::Removed) => "\n- ",
-                None => "\n  ",
-            });
-            text.push_str(line);
-        }
-        Some(text)
+    /// Returns what the stage shows beside the diagram.
+    pub fn card(&self) -> Option<Card> {
+        Card::of_stage(&self.stage, &self.output)
     }
 }
 
@@ -95,12 +77,10 @@ pub struct Emphasized {
 pub enum Missing {
     /// The part that these words name isn't drawn.
     NotDrawn(String),
-    /// The part that these words name is covered, or out of view.
+    /// The part that these words name is out of view.
     Covered(String),
     /// The text of the point isn't drawn.
     Point,
-    /// The card is empty, or has no space for some lines.
-    CardLines,
 }
 
 impl Scene {
@@ -122,52 +102,41 @@ impl Scene {
         let shown = [named.clone(), scene.find_parts(&stage.show)].concat();
         scene.show_controls(&shown);
         let view = scene.view_around([&shown, &named], visible_h);
-        let mut obstacles = Obstacles::new(&scene, &named, &shown);
-        let wanted_card = stage.card.as_ref();
-        let wanted_card =
-            wanted_card.filter(|it| emphasis.is_finished || **it != StageCard::Output);
-        let card = wanted_card.and_then(|it| Card::new(it, &emphasis.output, view, &obstacles));
 
         // A translated caption doesn't match its selector. Skip fading then, so that it stays readable.
-        let is_on_card = |parts: &[PartSelector]| card.as_ref().is_some_and(|it| it.has_any(parts));
+        let card = stage.card.as_ref().and_then(|_| emphasis.card());
+        let is_on_card = |parts: &[PartSelector]| {
+            card.as_ref().is_some_and(|card| parts.iter().any(|part| card.has_part(part)))
+        };
         let has_lost_part = emphasis.is_finished
             && mentions
                 .iter()
                 .any(|(phrase, _, parts)| parts.is_empty() && !is_on_card(&phrase.parts));
-        if (!shown.is_empty() || card.is_some()) && !has_lost_part {
+        if !shown.is_empty() && !has_lost_part {
             scene.fade_all_but(&shown);
         }
 
         let mut missing = Vec::new();
-        if wanted_card.is_some() && card.as_ref().is_none_or(|card| card.is_cut) {
-            missing.push(Missing::CardLines);
+        if !stage.point.is_empty() && point.is_none() {
+            missing.push(Missing::Point);
         }
-        missing.extend((!stage.point.is_empty() && point.is_none()).then_some(Missing::Point));
 
-        let mut covers = Vec::from_iter(card.as_ref().map(|card| card.area));
-        covers.iter().for_each(|area| obstacles.keep_clear(*area));
-        let point = point.filter(|_| emphasis.is_finished);
-        let callout =
-            point.as_ref().and_then(|point| Callout::new(&scene, point, view, &obstacles));
-        covers.extend(callout.as_ref().map(|callout| callout.area));
-
+        let mut marks = Vec::new();
         for (phrase, color, parts) in mentions {
-            parts.iter().for_each(|part| scene.outline(part, color));
-
-            if is_on_card(&phrase.parts) {
-                continue;
-            }
-            if parts.is_empty() {
+            let is_in_view = parts.iter().all(|part| is_visible(part.area, view));
+            if parts.is_empty() && !is_on_card(&phrase.parts) {
                 missing.push(Missing::NotDrawn(phrase.text.clone()));
-            } else if !parts.iter().all(|part| is_visible(part.area, view, &covers)) {
+            } else if !is_in_view && !is_on_card(&phrase.parts) {
                 missing.push(Missing::Covered(phrase.text.clone()));
             }
+            let mark = |part| Mark { part, color: Some(color), grows: false };
+            marks.extend(parts.into_iter().map(mark));
+        }
+        if emphasis.is_finished {
+            marks.extend(point.map(|part| Mark { part, color: None, grows: true }));
         }
 
-        covers.iter().for_each(|area| scene.clear_controls(*area));
-        point.iter().for_each(|point| Callout::mark(point, scene.painter()));
-        callout.iter().for_each(|callout| callout.draw(scene.painter()));
-        card.iter().for_each(|card| card.draw(scene.painter(), stage));
+        scene.mark(marks);
         scene.flush();
         Emphasized { scene, scroll_top: view.y - TOP, missing }
     }
@@ -203,27 +172,8 @@ impl Scene {
         let y = spans.fold(TOP, |y, span| y.max(span.bottom() - visible_h).min(span.y));
         Area { x: 0.0, y: y.min(self.h - visible_h).max(TOP), w: self.w, h: visible_h }
     }
-
-    fn outline(&mut self, part: &Found, color: usize) {
-        // The outline of a row would otherwise cross the text of the next one.
-        let is_row = part.text.is_none() && part.area.h < 32.0;
-        let gap = if is_row { 1.0 } else { RING_GAP };
-        let (area, radius) = (part.area.grown(gap), part.radius + gap);
-        // The halo keeps the outline visible on a component's dark background.
-        self.painter().rounded(area, radius, "part-halo");
-        self.painter().rounded(area, radius, &format!("part-ring part-{color}"));
-
-        // Without its tip, an arrow would look like a blocked line.
-        let crosses = |it: Area| area.grown(RING_GAP).overlaps(it) && !part.area.contains(it);
-        for layer in &self.parts {
-            let Part::Loose(shapes) = layer else { continue };
-            let heads = shapes.iter().filter(|it| is_arrowhead(it) && crosses(bounds(it)));
-            self.painter.shapes.extend(heads.cloned());
-        }
-    }
 }
 
-fn is_visible(area: Area, view: Area, covers: &[Area]) -> bool {
-    let covered: f64 = covers.iter().map(|cover| shared_surface(area, *cover)).sum();
-    shared_surface(area, view) - covered >= area.w * area.h * VISIBLE_SHARE_MIN
+fn is_visible(area: Area, view: Area) -> bool {
+    shared_surface(area, view) >= area.w * area.h * VISIBLE_SHARE_MIN
 }

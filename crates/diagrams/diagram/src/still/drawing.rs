@@ -2,7 +2,6 @@
 
 use protocol::Effect;
 
-use crate::diagrams::TOP;
 use crate::painter::n;
 use crate::svg::{escaped, put_parts};
 use crate::{Area, PlacedKnob, Scene, Size};
@@ -12,9 +11,9 @@ pub(super) fn area_of(pane: Size) -> Area {
     Area { x: 0.0, y: 0.0, w: pane.w, h: pane.h }
 }
 
-/// Shows a diagram's elements in `area`, as a canvas that is scrolled to `scroll_top` does.
-pub(super) fn viewport(area: Area, scale: f64, scroll_top: f64, content: &str) -> String {
-    let view_box = format!("0 {} {} {}", n(TOP + scroll_top), n(area.w / scale), n(area.h / scale));
+/// Shows some elements in `area`, enlarged by `scale`, from their coordinate `top` down.
+pub(super) fn viewport(area: Area, scale: f64, top: f64, content: &str) -> String {
+    let view_box = format!("0 {} {} {}", n(top), n(area.w / scale), n(area.h / scale));
     format!("<svg {} viewBox=\"{view_box}\">{content}</svg>", position(area))
 }
 

@@ -6,6 +6,7 @@ use i18n::t;
 use protocol::{FutureSide, View};
 
 use super::drawing;
+use crate::diagrams::TOP;
 use crate::style::{Ink, T13, T15, T24, T28};
 use crate::{Area, Board, Painter, Size, fill_half, layout, markup, whole, width_of};
 
@@ -121,5 +122,5 @@ fn diagram(view: View, board: &Board, area: Area) -> String {
     if !scene.fits(pane, scale) {
         (scene, scale) = whole(view, &board, pane);
     }
-    drawing::viewport(area, scale, 0.0, &drawing::parts(&scene))
+    drawing::viewport(area, scale, TOP, &drawing::parts(&scene))
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{LineChange, Micros};
+use crate::{CardSpace, Micros, StageCard};
 
 /// What the audience sees after one press.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,12 +13,16 @@ pub struct StageOutline {
     pub show: Vec<PartSelector>,
     /// The parts that aren't drawn.
     pub hide: Vec<PartSelector>,
-    /// The text that is repeated in large type once the stage has ended. The first match counts.
+    /// The text that is enlarged in its place once the stage has ended. The first match counts.
     pub point: Vec<PartSelector>,
     /// The last step of a component's decision that is drawn, from 0 to 9.
     pub decision: Option<u8>,
-    /// The text that lies over the diagram.
+    /// The text that the stage shows beside the diagram.
     pub card: Option<StageCard>,
+    /// The manifest of an earlier stage of the step, which stays until another card replaces it.
+    pub earlier_card: Option<StageCard>,
+    /// The space for the step's cards, if it has any.
+    pub card_space: Option<CardSpace>,
     /// Whether the stage asks or answers the scene's question.
     pub prediction: Option<PredictionRole>,
     /// Whether the stage runs nothing and turns to a question or a manifest, so that an earlier
@@ -59,20 +63,14 @@ pub enum PartSelector {
     BoxAround(String),
 }
 
-/// Text that lies over a diagram.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StageCard {
-    /// Lines of a manifest.
-    Manifest {
-        /// The file's name. Empty for the manifests that the scene starts with.
-        file: String,
-        /// The lines, each with its side in a diff.
-        lines: Vec<(Option<LineChange>, String)>,
-        /// Whether the file has more lines.
-        is_excerpt: bool,
-    },
-    /// The output of the stage's last command.
-    Output,
+impl PartSelector {
+    /// Returns the words of a text that may be anywhere, including on the card.
+    pub fn free_words(&self) -> Option<&str> {
+        match self {
+            PartSelector::Text { within, words } if within.is_empty() => Some(words),
+            _ => None,
+        }
+    }
 }
 
 /// The role of a stage in the scene's question.
@@ -95,11 +93,6 @@ pub struct SceneChoice {
     pub is_right: bool,
 }
 
-impl StageCard {
-    /// The most lines that a card shows.
-    pub const LINES_MAX: usize = 12;
-}
-
 impl StageOutline {
     /// The number of colors for the parts that a sentence names.
     pub const COLOR_COUNT: usize = 3;
@@ -109,6 +102,17 @@ impl StageOutline {
     /// Returns the sentence as plain text.
     pub fn text(&self) -> String {
         self.sentence.iter().map(|phrase| phrase.text.as_str()).collect()
+    }
+
+    /// Returns the parts that the sentence, `show` and `point` name.
+    pub fn named_parts(&self) -> impl Iterator<Item = &PartSelector> {
+        let mentioned = self.sentence.iter().flat_map(|phrase| &phrase.parts);
+        mentioned.chain(&self.show).chain(&self.point)
+    }
+
+    /// Returns the words of those parts that can select lines of the card.
+    pub fn named_words(&self) -> Vec<&str> {
+        self.named_parts().filter_map(PartSelector::free_words).collect()
     }
 
     /// Returns the phrases, each with the number of its color if it names a part. Colors count from 1.

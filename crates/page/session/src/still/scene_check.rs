@@ -129,11 +129,6 @@ fn finding(scene: &Scene, SceneMistake { place, message }: SceneMistake) -> Find
     Finding { step: step.name.as_str().into(), what }
 }
 
-fn names_parts(stage: &StageOutline) -> bool {
-    let has_mention = stage.sentence.iter().any(|phrase| !phrase.parts.is_empty());
-    has_mention || !stage.show.is_empty() || !stage.point.is_empty()
-}
-
 /// The objects that the scene's diagrams are about.
 #[derive(Default)]
 struct Subjects {
@@ -217,7 +212,9 @@ fn valid_parts(still: &Still) -> String {
 
 /// Describes the parts that a diagram lacks at every size, each with the field that names it.
 fn missing_parts(still: &Still) -> Vec<(SceneField, String)> {
-    let Some(emphasis) = still.emphasis.as_ref().filter(|it| names_parts(&it.stage)) else {
+    let Some(emphasis) =
+        still.emphasis.as_ref().filter(|it| it.stage.named_parts().next().is_some())
+    else {
         return Vec::new();
     };
     let lay_out = |size| layout(still.view, &still.board, size);
@@ -243,11 +240,14 @@ fn missing_in(picture: &diagram::Scene, emphasis: &Emphasis) -> Vec<(SceneField,
                 parts.push((SceneField::Text, format!("the part that [{words}] names")))
             }
             Missing::Point => parts.push((SceneField::Point, "the text of \"point\"".into())),
-            Missing::Covered(_) | Missing::CardLines => {}
+            Missing::Covered(_) => {}
         }
     }
 
-    let absent = emphasis.stage.show.iter().filter(|part| !picture.has_part(part));
+    let card = emphasis.card();
+    let is_on_card = |part| card.as_ref().is_some_and(|card| card.has_part(part));
+    let absent =
+        emphasis.stage.show.iter().filter(|part| !picture.has_part(part) && !is_on_card(part));
     parts.extend(
         absent.map(|part| (SceneField::Show, format!("{}, which \"show\" names", spelling(part)))),
     );

@@ -1,21 +1,21 @@
 //! Solves a scene's task as a reader does: with the handles that its diagram shows.
 
 use diagram::Size;
-use diagram::still::{NARROW, WIDE, figure_layout};
+use diagram::still::{NARROW, Still, WIDE, figure_layout};
 use protocol::{
     Command, Effect, FIRST_OWN_SCENE, Handle, SceneCommand, StageOutline, TaskState, View,
 };
 use scenario::{Scene, SceneTask, TimelineEvent};
 
 use crate::page::Page;
-use crate::stages::Picture;
+use crate::stages::take_still;
 
 const PANES: [(&str, Size); 2] = [("in the wide figure", WIDE), ("on a phone", NARROW)];
 
 /// The result of solving a task.
 pub struct Solved {
     /// The task's start.
-    pub picture: Picture,
+    pub picture: Still,
     /// A description of each handle that the reader has seen.
     pub handles: Vec<String>,
     pub errors: Vec<String>,
@@ -26,7 +26,7 @@ pub fn solve(scene: &Scene, task: &SceneTask) -> Solved {
     let mut page = Page::default();
     page.send(Command::UseScenes(vec![scene.text.to_string()]));
     let start = SceneCommand::Task(FIRST_OWN_SCENE);
-    let picture = Picture::take(&mut page, start, &StageOutline::default());
+    let picture = take_still(&mut page, start, &StageOutline::default());
 
     let mut solved = Solved { picture, handles: Vec::new(), errors: Vec::new() };
     solved.list_handles(&page);

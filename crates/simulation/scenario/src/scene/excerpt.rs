@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use api::Json;
-use protocol::{LineChange, StageCard};
+use protocol::{CardLine, LineChange, StageCard};
 
 use crate::read::Fields;
 
@@ -44,14 +44,17 @@ pub(super) fn read(fields: Fields<'_>) -> Option<StageCard> {
     });
 
     let all = compare(earlier.unwrap_or(text), text);
-    let lines = ranges.map_or_else(|| all.clone(), |ranges| select(&all, &ranges));
-    if !(1..=StageCard::LINES_MAX).contains(&lines.len()) {
-        let (most, count) = (StageCard::LINES_MAX, lines.len());
+    let is_wanted = ranges.map_or_else(|| vec![true; all.len()], |ranges| select(&all, &ranges));
+    let count = is_wanted.iter().filter(|is_wanted| **is_wanted).count();
+    if !(1..=StageCard::LINES_MAX).contains(&count) {
+        let most = StageCard::LINES_MAX;
         fields
             .report_error("", format!("choose 1 to {most} \"lines\" of the manifest, not {count}"));
     }
     fields.finish();
-    Some(StageCard::Manifest { file: file.into(), is_excerpt: lines.len() < all.len(), lines })
+
+    let all = Vec::from_iter(all.iter().map(|(change, text)| (*change, text.as_str())));
+    Some(StageCard::Manifest { file: file.into(), lines: CardLine::excerpt(&all, &is_wanted) })
 }
 
 fn parse_ranges(text: &str, line_count: usize) -> Option<Vec<RangeInclusive<usize>>> {
@@ -80,14 +83,14 @@ fn compare(old: &str, new: &str) -> Vec<Line> {
     hunk.lines().filter_map(read).collect()
 }
 
-/// Returns the changed lines, and those with these numbers in the new text.
-fn select(lines: &[Line], ranges: &[RangeInclusive<usize>]) -> Vec<Line> {
+/// Returns for each line whether it has changed, or has one of these numbers in the new text.
+fn select(lines: &[Line], ranges: &[RangeInclusive<usize>]) -> Vec<bool> {
     let mut number = 0;
-    let is_wanted = |(change, _): &&Line| {
+    let is_wanted = |(change, _): &Line| {
         number += usize::from(*change != Some(LineChange::Removed));
         change.is_some() || ranges.iter().any(|range| range.contains(&number))
     };
-    lines.iter().filter(is_wanted).cloned().collect()
+    lines.iter().map(is_wanted).collect()
 }
 
 #[cfg(test)]
@@ -96,11 +99,13 @@ mod tests {
 
     #[test]
     fn an_excerpt_of_a_diff_has_every_change() {
-        let lines =
-            select(&compare("a\nb\nc\nd\n", "a\nB\nc\nd\n"), &parse_ranges("4", 4).unwrap());
-        let expected =
-            [(Some(LineChange::Removed), "b"), (Some(LineChange::Added), "B"), (None, "d")];
-        assert_eq!(lines, expected.map(|(change, text)| (change, text.to_owned())));
+        let lines = compare("a\nb\nc\nd\n", "a\nB\nc\nd\n");
+        assert_eq!(lines[1], (Some(LineChange::Removed), "b".into()));
+        assert_eq!(lines[2], (Some(LineChange::Added), "B".into()));
+        assert_eq!(
+            select(&lines, &parse_ranges("4", 4).unwrap()),
+            [false, true, true, false, true]
+        );
     }
 
     #[test]

@@ -88,6 +88,8 @@ impl Section {
             stages.extend(own_stages.into_iter().map(|stage| self.read_stage(stage, &defaults)));
         }
 
+        stage::share_card_space(&mut stages);
+
         let summary =
             if defaults.outline.sentence.is_empty() { &stages[0] } else { &defaults.outline };
         let text = summary.text();

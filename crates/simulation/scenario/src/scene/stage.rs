@@ -1,7 +1,8 @@
 //! Reads what a stage says and shows: its sentence, its parts and its role in the scene's question.
 
 use protocol::{
-    Field, PartSelector, Phrase, PredictionRole, SceneChoice, SceneOutline, StageCard, StageOutline,
+    CardLine, CardSpace, Field, PartSelector, Phrase, PredictionRole, SceneChoice, SceneOutline,
+    StageCard, StageOutline,
 };
 
 use super::{Scene, excerpt};
@@ -12,6 +13,11 @@ const ROLES: &[(&str, PredictionRole)] =
 const PART_EXAMPLES: &str = "such as pod/default/web or 'Pending'";
 /// The longest sentence with its parts, and the longest list of parts.
 const MARKUP_BYTES_MAX: usize = 4_000;
+
+/// The fewest lines that are reserved for output, whose length isn't known until its command runs.
+const OUTPUT_LINES_MIN: usize = 5;
+/// The lines that are reserved for each named text of an output: its own, and its key or its gaps.
+const LINES_PER_NAMED_TEXT: usize = 2;
 
 /// Reads a stage of a scene. `step` has the defaults for its sentence and its hidden parts.
 pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutline) -> StageOutline {
@@ -65,6 +71,40 @@ pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutlin
         hides_command,
         ..StageOutline::default()
     }
+}
+
+/// Gives all stages of a step the same space for their cards, and lets a manifest stay in it.
+pub(super) fn share_card_space(stages: &mut [StageOutline]) {
+    let has_output = stages.iter().any(|stage| stage.card == Some(StageCard::Output));
+    let names_nothing = stages.iter().all(|stage| stage.named_parts().next().is_none());
+    let space = if has_output && names_nothing {
+        Some(CardSpace::Half)
+    } else {
+        stages.iter().filter_map(card_lines).max().map(CardSpace::Lines)
+    };
+
+    let mut manifest = None;
+    for stage in stages {
+        stage.card_space = space;
+        match &stage.card {
+            Some(StageCard::Manifest { .. }) => manifest = stage.card.clone(),
+            Some(StageCard::Output) => manifest = None,
+            None => stage.earlier_card = manifest.clone(),
+        }
+    }
+}
+
+/// Returns how many lines high a stage's card is expected to be.
+fn card_lines(stage: &StageOutline) -> Option<usize> {
+    let StageCard::Manifest { lines, .. } = stage.card.as_ref()? else {
+        return Some(OUTPUT_LINES_MIN.max(LINES_PER_NAMED_TEXT * stage.named_words().len()));
+    };
+
+    let height = |line: &CardLine| match line {
+        CardLine::Text { .. } => 1.0,
+        CardLine::Gap { .. } => CardLine::GAP_HEIGHT,
+    };
+    Some(lines.iter().map(height).sum::<f64>().ceil() as usize)
 }
 
 /// Parses a sentence, and reports its errors at the field `text`.

@@ -51,9 +51,3 @@ pub fn is_preview(board: &Board) -> bool {
         .item(FRAME)
         .is_some_and(|item| matches!(&item.model, Model::Frame(frame) if frame.is_preview))
 }
-
-/// Renders the text of the stage's card, because screen readers skip the drawing.
-pub fn card_for_screen_readers(emphasis: &Emphasis) -> Html {
-    let Some(text) = emphasis.card_text() else { return Html::default() };
-    html! { <pre class="unseen">{ text }</pre> }
-}

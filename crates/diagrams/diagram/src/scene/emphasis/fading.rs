@@ -87,17 +87,6 @@ impl Scene {
         }
     }
 
-    /// Removes the handles, links and pulses from an area that is about to be covered. The page
-    /// puts them above the drawing.
-    pub(super) fn clear_controls(&mut self, cover: Area) {
-        self.retain_shapes(&|shape, area| {
-            !(matches!(shape, Shape::Knob(_)) && cover.overlaps(area))
-        });
-        self.links.retain(|link| !cover.overlaps(link.area));
-        self.name_area.take_if(|area| cover.overlaps(*area));
-        self.cover([cover.x, cover.y, cover.w, cover.h]);
-    }
-
     fn retain_shapes(&mut self, is_kept: &dyn Fn(&mut Shape, Area) -> bool) {
         for part in &mut self.parts {
             let (origin, shapes) = match part {

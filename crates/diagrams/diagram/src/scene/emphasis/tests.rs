@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use protocol::{Kind, Phrase};
+use protocol::{Kind, Phrase, StageCard};
 
 use super::*;
+use crate::painter::Shape;
 use crate::sample::item;
 use crate::style::T12;
 use crate::{Size, svg};
@@ -16,6 +17,7 @@ fn diagram() -> Scene {
     for (name, x, y) in [("a", 20.0, 100.0), ("b", 300.0, 100.0), ("c", 20.0, 600.0)] {
         let pod = Rc::new(item(name, Kind::Pod, None));
         scene.object(&pod, Area { x, y, w: 100.0, h: 40.0 }, 8.0, &mut |painter, _| {
+            painter.rounded(Area { x: 0.0, y: 0.0, w: 100.0, h: 40.0 }, 8.0, "shape-panel");
             painter.text(10.0, 24.0, format!("{name} is Ready"), T12);
         });
     }
@@ -80,101 +82,51 @@ fn a_tall_diagram_scrolls_to_the_named_part() {
     assert_eq!(finished(naming(&["a", "c"]), "").missing, [Missing::Covered("c".into())]);
 }
 
-#[test]
-fn the_point_repeats_only_what_the_diagram_says() {
-    let pointing_at = |words: &str| {
-        let point = vec![PartSelector::Text { within: "b".into(), words: words.into() }];
-        finished(StageOutline { point, ..naming(&["a", "b"]) }, "")
-    };
-
-    assert_eq!(count(&pointing_at("Ready"), ">b is Ready<"), 2);
-    assert_eq!(pointing_at("Ready").missing, []);
-    assert_eq!(pointing_at("Pending").missing, [Missing::Point]);
+fn text(within: &str, words: &str) -> Vec<PartSelector> {
+    vec![PartSelector::Text { within: within.into(), words: words.into() }]
 }
 
 #[test]
-fn on_a_phone_the_point_covers_no_text() {
-    let callouts_among = |rows: u32| {
-        let mut scene = Scene::default();
-        for row in 0..rows {
-            let y = TOP + 14.0 + 20.0 * f64::from(row);
-            scene.painter().text(0.0, y, "web-a ".repeat(11), T12);
-        }
-        scene.painter().text(20.0, TOP + PANE_H - 4.0, "Ready", T12);
-        scene.close(Size { w: 390.0, h: PANE_H });
-
-        let point = vec![PartSelector::Text { within: String::new(), words: "Ready".into() }];
-        let stage = StageOutline { point, ..naming(&[]) };
-        let emphasis = Emphasis { stage, output: String::new(), is_finished: true };
-        count(&scene.emphasize(&emphasis, PANE_H), ">Ready<") - 1
-    };
-    assert_eq!([10, 19].map(callouts_among), [1, 0]);
+fn a_shape_has_one_outline_on_its_own_edge() {
+    let shown = finished(naming(&["a", "a"]), "");
+    let rings = shown.scene.shapes().filter_map(|(_, _, shape)| match shape {
+        Shape::Rect { class, .. } if class.contains("part-ring") => Some(geometry::bounds(shape)),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(rings), [diagram().figure("a").unwrap().area()]);
 }
 
 #[test]
-fn the_line_of_a_point_runs_through_no_text() {
-    // The nearest free space is below the name, and the next is beyond the end of that row.
-    let mut scene = Scene::default();
-    scene.painter().text(10.0, TOP + 20.0, "Ready", T12);
-    scene.painter().text(10.0, TOP + 44.0, "the-long-name-of-a-pod", T12);
-    scene.close(Size { w: 900.0, h: PANE_H });
-
-    let find = |words: &str| {
-        let selector = PartSelector::Text { within: String::new(), words: words.into() };
-        scene.find_parts(&[selector]).remove(0)
-    };
-    let (point, name) = (find("Ready"), find("name"));
-    let view = Area { x: 0.0, y: TOP, w: 900.0, h: PANE_H };
-    let obstacles = Obstacles::new(&scene, &[point.clone(), name.clone()], &[]);
-
-    let callout = Callout::new(&scene, &point, view, &obstacles).unwrap();
-    assert!(callout.area.x > name.area.right(), "{:?}", callout.area);
+fn a_named_text_is_colored_instead_of_outlined() {
+    let sentence = vec![Phrase { text: "ready".into(), parts: text("b", "Ready") }];
+    let shown = finished(StageOutline { sentence, ..naming(&[]) }, "");
+    assert_eq!(["part-text part-1", "part-ring"].map(|it| count(&shown, it)), [1, 0]);
 }
 
 #[test]
-fn a_line_crosses_only_the_areas_on_its_way() {
-    let crosses =
-        |x, y| geometry::crosses([(0.0, 0.0), (100.0, 100.0)], Area { x, y, w: 20.0, h: 10.0 });
-    assert_eq!(
-        [crosses(40.0, 45.0), crosses(70.0, 10.0), crosses(140.0, 145.0)],
-        [true, false, false]
-    );
+fn the_point_grows_in_its_place_as_far_as_there_is_room() {
+    let shown = finished(StageOutline { point: text("b", "Ready"), ..naming(&["b"]) }, "");
+    assert_eq!((count(&shown, ">b is Ready<"), &shown.missing[..]), (1, &[][..]));
+
+    let area_in = |scene: &Scene| scene.find_parts(&text("b", "Ready"))[0].area;
+    let (before, after) = (area_in(&diagram()), area_in(&shown.scene));
+    assert!(after.contains(before) && after.h > before.h, "{after:?}");
+    assert!(shown.scene.figure("b").unwrap().area().contains(after), "{after:?}");
 }
 
 #[test]
-fn the_card_avoids_named_parts_and_reports_lines_without_space() {
-    let stage = StageOutline { card: Some(StageCard::Output), ..naming(&["a", "b"]) };
-    let shown = finished(stage.clone(), &"<größer>\n".repeat(12));
-
-    assert_eq!((count(&shown, "&lt;größer&gt;"), shown.missing), (12, vec![]));
-    assert!(finished(stage, &"ä".repeat(9_000)).missing.contains(&Missing::CardLines));
+fn a_point_that_is_not_drawn_is_missing() {
+    let shown = finished(StageOutline { point: text("b", "Pending"), ..naming(&[]) }, "");
+    assert_eq!(shown.missing, [Missing::Point]);
 }
 
 #[test]
-fn a_wide_table_gets_smaller_type_instead_of_wrapped_rows() {
-    let stage = StageOutline { card: Some(StageCard::Output), ..naming(&[]) };
-    let row = format!("{:<72}Running", "web");
-    let shown = finished(stage, &format!("{:<72}STATUS\n{row}", "NAME"));
+fn a_part_that_is_on_the_card_is_not_missing() {
+    let sentence = vec![Phrase { text: "it".into(), parts: text("", "Pending") }];
+    let stage = StageOutline { sentence, card: Some(StageCard::Output), ..naming(&[]) };
 
-    assert_eq!(count(&shown, &row.replace(' ', "\u{a0}")), 1);
-}
-
-#[test]
-fn a_wide_and_tall_table_takes_more_than_half_of_the_width() {
-    let stage = StageOutline { card: Some(StageCard::Output), ..naming(&[]) };
-    let row = format!("{:<72}Running", "web");
-    let shown = finished(stage, &format!("{:<72}STATUS\n{}", "NAME", format!("{row}\n").repeat(7)));
-
-    assert_eq!(count(&shown, &row.replace(' ', "\u{a0}")), 7);
-}
-
-#[test]
-fn output_that_does_not_fit_keeps_both_ends_and_marks_the_gap() {
-    let stage = StageOutline { card: Some(StageCard::Output), ..naming(&["a", "b"]) };
-    let shown = finished(stage, &format!("cordoned\n{}timeout", "evicting\n".repeat(200)));
-
-    assert_eq!(["cordoned", "…", "timeout"].map(|text| count(&shown, text)), [1, 1, 1]);
-    assert_eq!(shown.missing, [Missing::CardLines]);
+    assert_eq!(finished(stage.clone(), "web   Pending").missing, []);
+    assert_eq!(finished(stage, "web   Running").missing, [Missing::NotDrawn("it".into())]);
 }
 
 #[test]
