@@ -249,7 +249,14 @@ pub(crate) fn of_request(cluster: &Cluster, object: &Object, failure: &FailedReq
     }
     let client = pod.as_ref().map_or(Client::Other, Client::Pod);
     let explained = read_trace(cluster, trace, client, finding.clone());
-    if refusals::is_outdated(cluster, failure, &explained) { finding } else { explained }
+
+    // A node only hosts the client, so advice for that Pod would read as the node's own problem.
+    let is_about_guest = object.get::<Node>().is_some() && explained.faults.is_empty();
+    if is_about_guest || refusals::is_outdated(cluster, failure, &explained) {
+        finding
+    } else {
+        explained
+    }
 }
 
 fn of_restarts(cluster: &Cluster, member: &Object) -> Option<Finding> {

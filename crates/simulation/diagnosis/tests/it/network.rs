@@ -205,6 +205,18 @@ fn a_cause_on_another_object_names_it_and_the_request_that_failed() {
 }
 
 #[test]
+fn a_node_names_the_pod_whose_lookup_failed() {
+    let case = after(&[
+        "{apiVersion: v1, kind: Pod, metadata: {name: look}, spec: {nodeName: node-1, containers: [{name: look, image: busybox, command: [sleep, '3600']}]}}",
+        "kubectl wait pod/look --for=condition=Ready && kubectl exec look -- nslookup none",
+    ]);
+
+    let place = diagnosis::FieldRef::read(&case.0, "node/node-1", "").unwrap();
+    let explanation = diagnosis::explain(&case.0, &diagnosis::diagnose(&case.0, &place)).unwrap();
+    assert!(explanation.text.contains("A request from Pod look"), "{explanation:?}");
+}
+
+#[test]
 fn a_service_named_kube_dns_in_another_namespace_is_not_cluster_dns() {
     let case = after(&[
         "kubectl create service clusterip kube-dns --tcp=80",
