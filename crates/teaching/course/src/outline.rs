@@ -69,17 +69,17 @@ pub fn outline(files: &dyn Files) -> Outline {
         platform::guess(&index, &chapters);
     }
 
+    // Links with the same text, such as "Slides", don't tell their chapters apart.
+    if settings.chapters.is_empty() {
+        clear_repeated_titles(&mut chapters);
+    }
+
     let known_titles = inferences.as_ref().map_or(&[][..], |known| &known.titles);
-    for entry in &mut chapters {
-        let is_configured = !entry.title.is_empty() && !settings.chapters.is_empty();
-        let text = index.peek(&entry.path).filter(|_| !is_configured);
-        if let Some(title) = text.and_then(|text| chapter::title(&text, &templates)) {
-            entry.title = title;
-        } else if let Some(known) = known_titles.iter().find(|known| known.path == entry.path) {
-            entry.title.clone_from(&known.title);
-        } else if entry.title.is_empty() {
-            entry.title = title_from_path(&entry.path);
-        }
+    for entry in chapters.iter_mut().filter(|entry| entry.title.is_empty()) {
+        let own = index.peek(&entry.path).and_then(|text| chapter::title(&text, &templates));
+        let known = known_titles.iter().find(|known| known.path == entry.path);
+        let title = own.or_else(|| Some(known?.title.clone()));
+        entry.title = title.unwrap_or_else(|| title_from_path(&entry.path));
     }
 
     let title = settings.title.clone().or(generator.title.clone());
@@ -87,6 +87,15 @@ pub fn outline(files: &dyn Files) -> Outline {
     let title = title.or_else(|| Some(chapters.first()?.title.clone()));
     let folder = inferences.and_then(|inferences| inferences.folder);
     Outline { title: title.unwrap_or_default(), chapters, omission, folder, wanted: index.wanted() }
+}
+
+fn clear_repeated_titles(chapters: &mut [ChapterEntry]) {
+    let titles: Vec<String> = chapters.iter().map(|entry| entry.title.clone()).collect();
+    for entry in chapters {
+        if titles.iter().filter(|title| **title == entry.title).count() > 1 {
+            entry.title.clear();
+        }
+    }
 }
 
 /// Returns the chapters, with the titles that the table of contents gives them, if any.

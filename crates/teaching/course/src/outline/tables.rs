@@ -127,6 +127,11 @@ pub(super) fn links(index: &FileIndex<'_>, path: &str) -> Vec<ChapterEntry> {
                 is_in_sentence = false;
             }
             Event::End(TagEnd::Item | TagEnd::TableCell | TagEnd::Heading(_)) => list_depth -= 1,
+            Event::Start(Tag::Paragraph) | Event::SoftBreak | Event::HardBreak
+                if list_depth == 0 =>
+            {
+                is_in_sentence = false;
+            }
             Event::Start(Tag::Link { dest_url, .. }) => {
                 open_link = linked_chapter(index, path, &dest_url);
             }
@@ -136,6 +141,8 @@ pub(super) fn links(index: &FileIndex<'_>, path: &str) -> Vec<ChapterEntry> {
                 listed.extend(addresses.filter_map(|address| linked_chapter(index, path, address)));
             }
             Event::Text(text) | Event::Code(text) => match &mut open_link {
+                // The words of a sentence make no title.
+                Some(_) if is_in_sentence => {}
                 Some(link) => link.title.push_str(&text),
                 None => is_in_sentence = text.trim_end().ends_with(char::is_lowercase),
             },

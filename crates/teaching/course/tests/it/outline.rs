@@ -77,6 +77,19 @@ fn a_table_of_contents_selects_and_orders() {
 }
 
 #[test]
+fn titles_come_from_the_table_of_contents() {
+    let with = |name, text| [(name, text), ("1.md", "# Tea school"), ("2.md", "# Tea shop")];
+    check(
+        &with("SUMMARY.md", "* [Day 1: Pods](1.md)\n* [Day 2: Services](2.md#top)"),
+        &["1.md=Day 1: Pods", "2.md=Day 2: Services"],
+    );
+
+    let own_titles = ["README.md=Overview", "1.md=Tea school", "2.md=Tea shop"];
+    check(&with("README.md", "- [Slides](1.md)\n- [Slides](2.md)"), &own_titles);
+    check(&with("README.md", "Read [this one](1.md) and then [the other](2.md)."), &own_titles);
+}
+
+#[test]
 fn the_readme_is_a_table_of_contents_if_it_links_to_most_pages() {
     let with = |readme| [("README.md", readme), ("a.md", ""), ("b/README.md", ""), ("c.md", "")];
     check(
