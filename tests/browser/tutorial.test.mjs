@@ -63,6 +63,37 @@ test("a chapter runs its commands, opens its files, loads nothing else and keeps
   await page.getByRole("heading", { name: "Pods" }).waitFor();
 });
 
+test("images from another host load after one consent for the course", async () => {
+  const opened = await play({ fresh: true });
+  const { page } = opened;
+  const requests = [];
+  await page.route("https://images.invalid/*", (route) => {
+    requests.push(route.request());
+    return route.fulfill({ contentType: "image/svg+xml", body: COURSE["plan.svg"] });
+  });
+  const isShown = (name) => page.waitForFunction((alt) => document.querySelector(`article img[alt=${alt}]`)?.naturalWidth === 40, name);
+
+  await drop(page, {
+    "README.md": `# Bookshop\n\n![Shelf](https://images.invalid/shelf.svg)\n\n${fence("sh", "kubectl create namespace stock")}`,
+    "1-till.md": "# Till\n\n![Till](https://images.invalid/till.svg)",
+  });
+  await page.getByText("This chapter has images on images.invalid.").waitFor();
+  await page.getByRole("link", { name: "[Image: Shelf]" }).waitFor();
+  assert.equal(requests.length, 0);
+
+  await press(page, "Show the course's images");
+  await isShown("Shelf");
+  assert.equal(requests[0].headers().referer, undefined);
+
+  await press(page, "Run");
+  await autosaved(page, "namespace stock");
+  await page.reload();
+  await isShown("Shelf");
+  await press(page, "Next: Till");
+  await isShown("Till");
+  assertQuiet(opened);
+});
+
 test("a reload returns to the section that was being read", async () => {
   const { page } = await play();
   const filler = "A paragraph.\n\n".repeat(60);
@@ -144,15 +175,16 @@ test("a block that is run during a watch waits for the rest of the watch's block
   assertQuiet(opened);
 });
 
-test("the course check reports each chapter and offers a starter file", async () => {
+test("the course check lists what failed and offers a starter file", async () => {
   const opened = await openCourse();
   const { page } = opened;
 
   await press(page, "Check course");
   await page.getByRole("button", { name: "Open a starter orrery.yaml" }).waitFor();
-  await page.locator("summary").filter({ hasText: "Pods" }).getByText("Fails", { exact: true }).waitFor();
-  await page.locator("summary").getByText('pods "missing" not found').waitFor();
-  await page.locator(".totals").getByText("Fails: 1").waitFor();
+  const failure = page.locator(".entries > .failed");
+  await failure.getByText("Line 4").waitFor();
+  await failure.getByText('pods "missing" not found').waitFor();
+  await page.locator(".totals").getByText("1 failed").waitFor();
   assert.deepEqual(await violations(page), []);
 
   await press(page, "Open a starter orrery.yaml");

@@ -1,5 +1,6 @@
 // @ts-check
-// Sends every request to another host: for a file that opens by address, and for the worker. `web/src/operations/remote.rs` calls the exports.
+// Sends every request to another host: for a file that opens by address, and for the worker. The browser loads a course's images itself, so for those
+// this only keeps the consent. `web/src/operations/remote.rs` calls the exports.
 
 /**
  * @typedef {object} Result
@@ -89,10 +90,12 @@ function parse(address) {
   }
 }
 
+/** Returns the page's Content-Security-Policy, which a site may have narrowed. */
+const policy = () => document.querySelector('meta[http-equiv="Content-Security-Policy"]')?.getAttribute("content") ?? "";
+
 /** A site turns other hosts off in the page's Content-Security-Policy, and the single HTML file always does. */
 function isTurnedOff() {
-  const policy = document.querySelector('meta[http-equiv="Content-Security-Policy"]')?.getAttribute("content") ?? "";
-  return "orreryInside" in globalThis || /connect-src 'self' *(;|$)/.test(policy);
+  return "orreryInside" in globalThis || /connect-src 'self' *(;|$)/.test(policy());
 }
 
 /**
@@ -119,6 +122,21 @@ function hasConsent({ origin, host }, isAllowed) {
   const key = GITHUB_HOSTS.includes(host) ? "https://github.com" : origin;
   if (isAllowed) allowed.add(key);
   return origin === location.origin || Boolean(session(key, isAllowed ? "allowed" : "")) || allowed.has(key);
+}
+
+/**
+ * Returns whether a course may load images from other hosts in this tab, after recording that the user just allowed it if `isAllowed`.
+ * @param {string} course A key that stands for the course.
+ * @param {boolean} isAllowed
+ * @returns {Result}
+ */
+export function imageConsent(course, isAllowed) {
+  // An image can be on any host, so a site that limits downloads to some hosts gets none.
+  const allowsAnyHost = ["connect-src", "img-src"].every((directive) => new RegExp(`${directive} [^;]*https:( |;|$)`).test(policy()));
+  if (isTurnedOff() || (policy() && !allowsAnyHost)) return { state: "off" };
+
+  const wasAllowed = Boolean(session(`images ${course}`, isAllowed ? "allowed" : ""));
+  return { state: isAllowed || wasAllowed ? "done" : "ask" };
 }
 
 /**

@@ -22,49 +22,39 @@ web-tutorial-fill-in = Ausfüllen
 web-tutorial-fill-in-hint = In die Eingabezeile übernehmen, um dort den Platzhalter zu ersetzen
 web-tutorial-inline-hint = Diesen Befehl in die Eingabezeile übernehmen
 web-tutorial-image = [Bild: { $name }]
+web-tutorial-images-question = Dieses Kapitel hat Bilder auf { $hosts }. Werden die Bilder des Kurses angezeigt, sieht jeder Host, den er verwendet, die IP-Adresse und erhält möglicherweise seine eigenen Cookies.
+web-tutorial-images-allow = Bilder des Kurses anzeigen
 
 ## The course check
 
 web-tutorial-check = Kurs prüfen
-web-tutorial-check-hint = Die Befehle aller Kapitel in einem eigenen Cluster abspielen und sehen, was in Orrery funktioniert
+web-tutorial-check-hint = Die Befehle aller Kapitel in einem eigenen Cluster abspielen und auflisten, welche fehlschlagen oder sich nicht abspielen lassen
 web-tutorial-check-title = Kursprüfung
 web-tutorial-check-close = Zurück zum Kapitel
 web-tutorial-check-downloading = Die Dateien des Kurses werden geladen…
 web-tutorial-check-progress = { $done } von { $count } Kapiteln abgespielt…
-web-tutorial-check-done = Die Kapitel wurden der Reihe nach in einem eigenen Cluster abgespielt. Die Ausgabe wird nicht mit dem Text verglichen.
+web-tutorial-check-done = Die Kapitel wurden der Reihe nach in einem eigenen Cluster abgespielt, ohne Downloads. Die Ausgabe wird nicht mit dem Text verglichen.
 web-tutorial-check-starter-hint = Eine orrery.yaml im Ordner des Kurses kann Plattform und Kapitel festlegen und die eigenen Images des Kurses beschreiben.
 web-tutorial-check-starter = Vorlage für orrery.yaml öffnen
 web-tutorial-check-incomplete = Die Prüfung ist nicht bestanden, weil sich Teile des Kurses nicht lesen oder abspielen ließen.
 web-tutorial-check-partial = Unvollständig
-web-tutorial-check-assumed = Angenommen
-web-tutorial-check-assumptions = { $count ->
-    [one] 1 Annahme
-   *[other] { $count } Annahmen
+web-tutorial-check-nothing = Nichts auszuführen
+web-tutorial-check-line = Zeile { $line }
+web-tutorial-check-note = Hinweis
+web-tutorial-check-notes = { $count ->
+    [one] 1 Hinweis
+   *[other] { $count } Hinweise
 }
-web-tutorial-check-cause = Erste Ursache
-web-tutorial-check-optional = Optional
-web-tutorial-check-unplayed = Nicht abgespielte Blöcke mit kubectl: { $count }
-web-tutorial-check-verdict = { $verdict ->
-    [works] Funktioniert
-    [worksWithStandIn] Funktioniert mit Ersatz
-    [worksWithHelp] Funktioniert mit Hilfe
-    [needsDownload] Braucht einen Download
-    [needsRealCluster] Braucht einen echten Cluster
-    [fails] Schlägt fehl
-    [cantTell] Unklar
-    [reference] Zum Nachschlagen
-   *[noCommands] Keine Befehle
-}
-web-tutorial-check-result = { $result ->
-    [ran] Ausgeführt
-    [standIn] Mit Ersatz ausgeführt
-    [expected] Wie angekündigt fehlgeschlagen
-    [harmless] Harmloser Fehler
+web-tutorial-check-entry = { $kind ->
     [failed] Fehlgeschlagen
-    [download] Braucht einen Download
-    [unsupported] Braucht einen echten Cluster
-    [consequence] Folge der ersten Ursache
-   *[skipped] Nicht ausgeführt
+    [stuckPod] Hängt
+   *[notPlayed] Nicht abgespielt
+}
+web-tutorial-check-count = { $kind ->
+    [ran] { $count } ausgeführt
+    [failed] { $count } fehlgeschlagen
+    [stuckPod] { $count } hängen geblieben
+   *[notPlayed] { $count } nicht abgespielt
 }
 
 ## Scenes beside the text, and presenting it

@@ -22,49 +22,39 @@ web-tutorial-fill-in = Fill in
 web-tutorial-fill-in-hint = Put this at the prompt, where you can replace the placeholder
 web-tutorial-inline-hint = Put this command at the prompt
 web-tutorial-image = [Image: { $name }]
+web-tutorial-images-question = This chapter has images on { $hosts }. If you show the course's images, each host that it uses will see your IP address, and may get its own cookies.
+web-tutorial-images-allow = Show the course's images
 
 ## The course check
 
 web-tutorial-check = Check course
-web-tutorial-check-hint = Run every chapter's commands on a separate cluster, and see what works in Orrery
+web-tutorial-check-hint = Run every chapter's commands on a separate cluster, and list those that fail or can't be played
 web-tutorial-check-title = Course check
 web-tutorial-check-close = Back to the chapter
 web-tutorial-check-downloading = Downloading the course's files…
 web-tutorial-check-progress = Played { $done } of { $count } chapters…
-web-tutorial-check-done = The chapters were played in order on a separate cluster. Output isn't compared with the text.
+web-tutorial-check-done = The check played the chapters in order on a separate cluster, without downloads. It doesn't compare output with the text.
 web-tutorial-check-starter-hint = An orrery.yaml in the course's folder can choose the platform and the chapters, and describe the course's own images.
 web-tutorial-check-starter = Open a starter orrery.yaml
 web-tutorial-check-incomplete = The check didn't pass, because parts of the course couldn't be read or played.
 web-tutorial-check-partial = Incomplete
-web-tutorial-check-assumed = Assumed
-web-tutorial-check-assumptions = { $count ->
-    [one] 1 assumption
-   *[other] { $count } assumptions
+web-tutorial-check-nothing = Nothing to run
+web-tutorial-check-line = Line { $line }
+web-tutorial-check-note = Note
+web-tutorial-check-notes = { $count ->
+    [one] 1 note
+   *[other] { $count } notes
 }
-web-tutorial-check-cause = First cause
-web-tutorial-check-optional = Optional
-web-tutorial-check-unplayed = Blocks with kubectl that weren't played: { $count }
-web-tutorial-check-verdict = { $verdict ->
-    [works] Works
-    [worksWithStandIn] Works with a stand-in
-    [worksWithHelp] Works with help
-    [needsDownload] Needs a download
-    [needsRealCluster] Needs a real cluster
-    [fails] Fails
-    [cantTell] Can't tell
-    [reference] For reference
-   *[noCommands] No commands
-}
-web-tutorial-check-result = { $result ->
-    [ran] Ran
-    [standIn] Used a stand-in
-    [expected] Failed as announced
-    [harmless] Harmless error
+web-tutorial-check-entry = { $kind ->
     [failed] Failed
-    [download] Needs a download
-    [unsupported] Needs a real cluster
-    [consequence] Blocked by the first cause
-   *[skipped] Not run
+    [stuckPod] Stuck
+   *[notPlayed] Not played
+}
+web-tutorial-check-count = { $kind ->
+    [ran] { $count } ran
+    [failed] { $count } failed
+    [stuckPod] { $count } stuck
+   *[notPlayed] { $count } not played
 }
 
 ## Scenes beside the text, and presenting it

@@ -4,6 +4,7 @@
 mod check;
 mod contents;
 mod file_tree;
+mod image_consent;
 mod outline;
 mod runner;
 mod scene_menu;
@@ -22,6 +23,7 @@ use crate::page::terminal::screen::TerminalActivity;
 use crate::page::{Action, Bus, LayoutAction, Tab, TutorialAction, TutorialState};
 use crate::places::files::edit_file;
 use contents::Contents;
+use image_consent::ImageConsent;
 use outline::Side;
 pub use scene_pane::ScenePane;
 pub use slides::{present, present_button};
@@ -103,6 +105,7 @@ pub fn Tutorial(props: &TutorialProps) -> Html {
                 if let Some(check) = check {
                     { check::report(check, &contents.progress.folder, &onnavigate, &bus) }
                 } else {
+                    <ImageConsent key="consent" state={props.state.clone()} />
                     <Text key={text.path.clone()} state={props.state.clone()} {onrun} onnavigate={onnavigate.clone()} />
                 }
             </div>

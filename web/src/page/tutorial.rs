@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use protocol::{ChapterSection, ChapterText, CourseCheck, TutorialContents, TutorialMessage};
+use protocol::{
+    ChapterSection, ChapterText, CourseCheck, LinkTarget, TextNode, TutorialContents,
+    TutorialMessage,
+};
 use yew::AttrValue;
 
 use super::{Activity, Page, Screen, Tab};
@@ -15,8 +18,11 @@ pub struct TutorialState {
     pub contents: Rc<TutorialContents>,
     /// The current chapter.
     pub text: Rc<ChapterText>,
-    /// The `data:` URL of each image of the current chapter, by path.
+    /// The source of each image that the current chapter may show, by its path or address. That is a `data:`
+    /// URL for a file of the course, and the address itself for an image on another host.
     pub images: Rc<BTreeMap<String, AttrValue>>,
+    /// The [`TutorialState::course_key`] for which the student has allowed images from other hosts.
+    pub image_consent: Option<AttrValue>,
     /// Whether the chapter and its images have arrived.
     pub is_loaded: bool,
     /// The course check, which replaces the chapter while it's open.
@@ -42,6 +48,8 @@ pub enum TutorialAction {
     ChooseScene(Option<usize>),
     /// Notes that the terminal has been given [`TutorialState::change_directory`].
     DirectoryChanged,
+    /// Allows images from other hosts in the course with this [`TutorialState::course_key`].
+    AllowWebImages(String),
 }
 
 impl TutorialState {
@@ -63,6 +71,41 @@ impl TutorialState {
         self.text.sections.iter().any(|section| section.live_scene().is_some())
     }
 
+    /// Returns what tells this course from the others that a tab may open.
+    pub fn course_key(&self) -> String {
+        let TutorialContents { source, title, progress, .. } = &*self.contents;
+        format!("{source}\n{}\n{title}", progress.folder)
+    }
+
+    /// Returns the addresses of the chapter's images on other hosts. The page loads only those with HTTPS.
+    pub fn web_images(&self) -> Vec<&str> {
+        let mut addresses = Vec::new();
+        let notes = self.text.sections.iter().map(|section| &section.notes);
+        for nodes in self.text.nodes.iter().chain(notes) {
+            TextNode::visit(nodes, &mut |node| {
+                if let TextNode::Image(LinkTarget::External(address), _) = node
+                    && address.starts_with("https://")
+                {
+                    addresses.push(address.as_str());
+                }
+            });
+        }
+        addresses
+    }
+
+    /// Lets the chapter show its images from other hosts, if the student has allowed that for this course.
+    fn add_web_images(&mut self) {
+        if self.image_consent.as_deref() != Some(&self.course_key()) {
+            return;
+        }
+
+        let addresses: Vec<String> = self.web_images().into_iter().map(String::from).collect();
+        let images = Rc::make_mut(&mut self.images);
+        for address in addresses {
+            images.insert(address.clone(), address.into());
+        }
+    }
+
     fn set_text(&mut self, text: ChapterText) {
         // The same chapter arrives again after each edit.
         if text.path != self.text.path {
@@ -74,6 +117,7 @@ impl TutorialState {
         self.scene_files = Rc::new(text.scenes.iter().map(|scene| scene.text.clone()).collect());
         self.command_scene = None;
         self.text = Rc::new(text);
+        self.add_web_images();
     }
 }
 
@@ -91,6 +135,10 @@ impl Page {
         match action {
             TutorialAction::Read(anchor) => tutorial.anchor = anchor,
             TutorialAction::DirectoryChanged => tutorial.change_directory = None,
+            TutorialAction::AllowWebImages(course) => {
+                tutorial.image_consent = Some(course.into());
+                tutorial.add_web_images();
+            }
             TutorialAction::ChooseScene(scene) => {
                 let Some(anchor) = tutorial.section().map(|section| section.anchor.clone()) else {
                     return;
@@ -201,6 +249,34 @@ mod tests {
         page.tutorial_changed(TutorialMessage::Contents(Some(Box::new(contents))));
         page.tutorial_changed(TutorialMessage::Chapter(Box::new(text)));
         assert_eq!(page.activity.tutorial().unwrap().anchor.as_str(), "lab");
+    }
+
+    /// Opens a chapter with one image on another host, and returns whether the image may load.
+    fn shows_image(page: &mut Page, folder: &str, chapter: &str) -> bool {
+        let address = format!("https://images.invalid/{folder}/{chapter}.png");
+        let image = TextNode::Image(LinkTarget::External(address.clone()), String::new());
+        let text = ChapterText {
+            path: chapter.into(),
+            nodes: Some(vec![image]),
+            ..ChapterText::default()
+        };
+        let mut contents = TutorialContents::default();
+        contents.progress.folder = folder.into();
+
+        page.tutorial_changed(TutorialMessage::Contents(Some(Box::new(contents))));
+        page.tutorial_changed(TutorialMessage::Chapter(Box::new(text)));
+        page.activity.tutorial().unwrap().images.contains_key(&address)
+    }
+
+    #[test]
+    fn consent_to_images_covers_one_course() {
+        let mut page = Page::default();
+        assert!(!shows_image(&mut page, "shop", "1.md"));
+
+        let course = page.activity.tutorial().unwrap().course_key();
+        page.apply_tutorial(TutorialAction::AllowWebImages(course));
+        assert!(shows_image(&mut page, "shop", "2.md"));
+        assert!(!shows_image(&mut page, "harbor", "2.md"));
     }
 
     #[test]

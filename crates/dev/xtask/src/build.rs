@@ -32,12 +32,12 @@ use crate::{process, sources, tools};
 pub use binaries::{for_node, has_compiled, node_package};
 pub use split::{HANDLE_COMMAND_VARIABLE, build_handle_command, worker_manifest};
 
-/// Lets the page load only its own files, and fetch those that the user opens from an address.
+/// Lets the page load only its own files and a course's images, and fetch what the user opens from an address.
 /// Nothing inline is allowed except style attributes.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
      worker-src 'self'; connect-src 'self' https: http://localhost:* http://127.0.0.1:*; \
      style-src 'self'; style-src-attr 'unsafe-inline'; \
-     img-src 'self' data: blob:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
+     img-src 'self' data: blob: https:; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
 /// File contents by relative path.
 type Files = BTreeMap<String, Vec<u8>>;

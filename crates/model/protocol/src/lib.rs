@@ -14,6 +14,7 @@ mod browser;
 mod class;
 mod command;
 mod course;
+mod course_report;
 mod decision;
 mod editor;
 mod exam;
@@ -62,6 +63,10 @@ pub use class::{
 };
 pub use command::{Clock, Command, Fault, Start, Subject, Subscription};
 pub use course::{Course, FROM, FetchRequest, FetchResult, RemoteFile};
+pub use course_report::{
+    ChapterReport, ChapterVerdict, CommandReport, CommandResult, EntryKind, Finding, LabReport,
+    ReportEntry, Tally,
+};
 pub use decision::{DecisionCommand, DecisionId};
 pub use editor::{Ask, EditorCommand, EditorMessage, EditorReply, Hint, Template};
 pub use exam::{
@@ -127,10 +132,7 @@ pub use time::{
     Sort, TimeCommand, TimeMessage, Value, Written, current_branch, parted,
 };
 pub use trace::{Hop, Outcome, Trace};
-pub use tutorial::{
-    ChapterEntry, ChapterReport, ChapterScene, ChapterSection, ChapterVerdict, CommandReport,
-    CommandResult, Finding, LabReport,
-};
+pub use tutorial::{ChapterEntry, ChapterScene, ChapterSection};
 pub use view::{Answer, Count, Help, ROWS, Row, TabPlace, View};
 
 /// A virtual duration, or a virtual time since the cluster started, in microseconds.

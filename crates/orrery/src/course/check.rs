@@ -24,8 +24,8 @@ pub struct Args {
     /// Print every command with its output.
     #[arg(long, conflicts_with = "json")]
     transcript: bool,
-    /// Take the exit code from the verdicts, for CI: 1 only if a chapter or a lab fails, or if a part
-    /// of the course exceeds a limit.
+    /// Take the exit code from the verdicts, for CI: 1 only if a chapter has the verdict "fails", or if
+    /// a part of the course exceeds a limit.
     #[arg(long, conflicts_with = "starter")]
     verdicts: bool,
 }
@@ -45,10 +45,9 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     loop {
         let is_running = check.step();
         let finished = check.progress().0 as usize;
-        for report in check.reports()[printed_chapters..finished].iter().filter(|_| is_text) {
-            print!("{}", report::verdict(report));
-            if args.transcript {
-                println!("{}", report::notes(report));
+        if is_text {
+            for report in &check.reports()[printed_chapters..finished] {
+                print!("{}", report::chapter(report));
             }
         }
         printed_chapters = finished;
@@ -73,7 +72,7 @@ pub fn main(args: &Args) -> Result<ExitCode> {
     } else if args.json {
         println!("{}", report::json(reports));
     } else {
-        print!("{}", report::summary(reports, !args.transcript));
+        print!("{}", report::summary(reports));
     }
 
     let has_passed =

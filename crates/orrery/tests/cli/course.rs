@@ -44,9 +44,9 @@ fn check_reports_by_chapter() {
         &dir,
         "course check shop",
         1,
-        "Pods (labs/2.md): 1 failed\n  failed: kubectl get pod web\n",
+        "Pods (labs/2.md): 1 failed\n  labs/2.md:3: failed: kubectl get pod web\n",
     );
-    check(&dir, "course check shop", 1, "\nChapters: 1 works, 1 fails\n");
+    check(&dir, "course check shop", 1, "\nTotal: 1 ran, 1 failed\n");
     check(&dir, "course check shop --json", 1, "\"verdict\": \"fails\"");
     check(&dir, "course check shop --chapter 1 --json", 0, "\"result\": \"ran\"");
     check(&dir, "course check shop/1.md --transcript", 0, "-o name\nnamespace/default\n");
@@ -56,11 +56,11 @@ fn check_reports_by_chapter() {
 #[test]
 fn the_exit_code_can_follow_the_verdicts() {
     let dir = directory("verdicts");
-    check(&dir, "course check shop --verdicts", 1, "1 fails");
+    check(&dir, "course check shop --verdicts", 1, "don't pass with --verdicts: labs/2.md\n");
 
     write(&dir, "shop/labs/2.md", "This will fail:\n```\nkubectl get pod web\n```");
-    check(&dir, "course check shop", 1, "Chapters: 2 work\n");
-    check(&dir, "course check shop --verdicts", 0, "Chapters: 2 work\n");
+    check(&dir, "course check shop", 1, "Total: 1 ran, 1 failed\n");
+    check(&dir, "course check shop --verdicts", 0, "Total: 1 ran, 1 failed\n");
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn build_applies_the_ignore_files_up_to_the_repositorys_root() {
 fn a_new_course_passes_its_checks_and_builds() {
     let dir = directory("new");
     check(&dir, "course new fresh", 0, "a deck, a scene and a lab");
-    check(&dir, "course check fresh --verdicts", 0, "Chapters: 1 works");
+    check(&dir, "course check fresh --verdicts", 0, "Total: 6 ran\n");
     check(&dir, "lesson check fresh", 0, "self-healing.yaml: valid");
 
     check(&dir, "course build fresh --out fresh/site", 0, "left out (ignored): .github/");

@@ -42,8 +42,8 @@ impl CourseCheck {
         if is_json {
             return Ok(report::json(&self.reports) + "\n");
         }
-        let verdicts: String = self.reports.iter().map(report::verdict).collect();
-        Ok(verdicts + &report::summary(&self.reports, true))
+        let chapters: String = self.reports.iter().map(report::chapter).collect();
+        Ok(chapters + &report::summary(&self.reports))
     }
 
     /// Returns whether the course has passed, by its verdicts or else by its commands.

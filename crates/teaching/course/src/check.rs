@@ -1,47 +1,42 @@
-//! Plays a course's commands on a cluster, as a student would, and reports what happened to each.
+//! Plays a course's commands on a cluster, and lists those that failed or weren't played.
 //!
-//! The chapters share one cluster, because later ones often build on earlier ones. One that doesn't work
-//! there is tried again on a fresh cluster, and without the previous chapter's cleanup. Output isn't
-//! compared with the course's text.
+//! The check enters what the **Run** buttons enter, in the order of the text, and all chapters share one
+//! cluster. It fills in nothing for the student, and doesn't compare output with the text.
 //!
-//! `actions` plans a chapter, `attempt` opens and closes it, and `steps` walks through it. `execution` runs
-//! each command with `player` and `student`. `result` says how a command ended, `finding` what that means,
-//! and `verdict` whether the chapter works. `labs` asks that for each lab of a chapter with several.
+//! `plan` lists a chapter's steps, and `source_lines` finds their lines. `playback` takes those steps with
+//! the `player`. `result` says how a command ended, and `manifests` whether a manifest was applied.
+//! `verdict` sums that up for `--json` and `--verdicts`, with the parts that `labs` finds.
 
-mod actions;
-mod attempt;
 pub(crate) mod command_kind;
-mod execution;
-mod finding;
 mod labs;
-mod missing_file;
+mod manifests;
 mod output;
+mod plan;
+mod playback;
 mod player;
-mod prerequisite;
 mod result;
-mod stand_in;
+mod source_lines;
 mod starter;
-mod steps;
-mod student;
-mod typo;
 mod verdict;
-mod wording;
 
-use base::{BTreeMap, BTreeSet};
+use base::BTreeMap;
 use cluster::Cluster;
 use i18n::t;
-use protocol::{ChapterEntry, ChapterReport};
+use protocol::{ChapterEntry, ChapterReport, ChapterVerdict, CommandResult};
 use scenario::Scenario;
 
-use crate::files::{Files, MemoryFiles, has_extension};
-use crate::markdown::has_exercises;
-use attempt::{Attempt, Retry};
+use crate::commands;
+use crate::files::{Files, MemoryFiles, has_extension, stem};
+use crate::markdown::{has_exercises, only_exercises};
+use crate::settings::has_both_files;
+use playback::Playback;
 use player::Player;
-use student::Student;
 
 /// Files that commands rarely read, and that would fill the terminal's disk. They are empty there.
 const MEDIA_EXTENSIONS: [&str; 10] =
     ["png", "jpg", "jpeg", "gif", "svg", "webp", "pdf", "mp4", "pptx", "woff2"];
+/// The titles of pages that list unrelated commands, in lowercase and without spaces.
+const REFERENCE_TITLES: [&str; 3] = ["cheatsheet", "quickreference", "commandreference"];
 
 /// A check of a course, which runs one command at a time.
 pub struct Check {
@@ -52,24 +47,13 @@ pub struct Check {
     omitted_chapters: Option<String>,
     /// Whether the course is a slide deck that marks its exercises, so that other commands are examples.
     marks_exercises: bool,
-    player: Player,
-    student: Student,
-    /// Whether the user chose the chapters, so that reference pages are played too.
+    /// Whether the user chose the chapters, so that cheat sheets are played too.
     is_selection: bool,
-    /// Whether an earlier chapter has run commands on the cluster.
-    has_leftovers: bool,
-    attempt: Option<Attempt>,
-    /// The state before the previous chapter's final cleanup.
-    uncleaned: Option<Box<Player>>,
-    retry: Option<Box<Retry>>,
+    player: Player,
+    /// The chapter that is being played. Its report is the last one.
+    playback: Option<Playback>,
     reports: Vec<ChapterReport>,
-    /// The output of the last command.
-    output: String,
-    /// The names of the files that the student would have written by now.
-    student_files: BTreeSet<String>,
-    /// The files that the check has saved and no **Run** button would have.
-    unsaved_files: BTreeSet<String>,
-    /// How many commands had each placeholder.
+    /// How many commands have each placeholder.
     placeholders: BTreeMap<String, usize>,
     is_finished: bool,
 }
@@ -101,21 +85,14 @@ impl Check {
             Scenario::parse(&crate::scenario(&files)?).map_err(|error| error.to_string())?;
         Ok(Check {
             player: Player::start(&scenario, &files)?,
-            student: Student::new(&files),
             files,
             marks_exercises: marked_count * 4 >= outline.chapters.len(),
             title: outline.title,
             chapters: outline.chapters,
             omitted_chapters: outline.omission,
             is_selection: false,
-            has_leftovers: false,
-            attempt: None,
-            uncleaned: None,
-            retry: None,
+            playback: None,
             reports: Vec::new(),
-            output: String::new(),
-            student_files: BTreeSet::new(),
-            unsaved_files: BTreeSet::new(),
             placeholders: BTreeMap::new(),
             is_finished: false,
         })
@@ -135,12 +112,14 @@ impl Check {
 
     /// Plays the next command, or opens the next chapter. Returns false when the check has finished.
     pub fn step(&mut self) -> bool {
-        if let Some(mut attempt) = self.attempt.take() {
-            if self.advance(&mut attempt) {
-                self.attempt = Some(attempt);
+        if let Some(mut playback) = self.playback.take()
+            && let Some(report) = self.reports.last_mut()
+        {
+            if playback.advance(&mut self.player, report) {
+                self.playback = Some(playback);
                 return true;
             }
-            self.close(attempt);
+            playback.finish(&self.player, report);
         }
 
         match self.chapters.get(self.reports.len()) {
@@ -157,7 +136,7 @@ impl Check {
 
     /// Returns what the last command printed.
     pub fn output(&self) -> &str {
-        &self.output
+        self.playback.as_ref().map_or("", Playback::output)
     }
 
     /// Returns the number of finished chapters, and the number of all chapters.
@@ -171,6 +150,89 @@ impl Check {
     pub fn starter(&self) -> String {
         starter::write(self)
     }
+
+    /// Starts a chapter's report, and prepares to play it.
+    fn open(&mut self, entry: ChapterEntry) {
+        let files = ChapterFiles { check: self, path: &entry.path };
+        let chapter = crate::chapter(&entry.path, &files);
+        let plan = plan::plan(&chapter.nodes, &files.read(&entry.path).unwrap_or_default());
+
+        let mut report = ChapterReport {
+            chapter: entry,
+            omissions: [chapter.omissions, chapter.scene_errors].concat(),
+            ..ChapterReport::default()
+        };
+        self.add_course_notes(&mut report);
+        for name in &chapter.missing_includes {
+            add_new(&mut report.assumptions, t!("course-check-missing-include", name));
+        }
+
+        if self.is_reference(&report.chapter) {
+            report.verdict = Some(ChapterVerdict::Reference);
+            report.reason = t!("course-check-reference").into();
+            return self.reports.push(report);
+        }
+
+        for name in plan.texts().flat_map(|text| commands::named_placeholders(text)) {
+            *self.placeholders.entry(name.into()).or_default() += 1;
+        }
+
+        let mut earlier = self.reports.iter().flat_map(|report| &report.commands);
+        let follows_gap = earlier.any(|command| command.result != CommandResult::Ran);
+        self.player.begin_chapter(&chapter.folder, plan.commands());
+        self.playback = Some(Playback::new(plan, &chapter.nodes, follows_gap));
+        self.reports.push(report);
+    }
+
+    /// Adds what concerns the whole course to the report of its first or its last chapter.
+    fn add_course_notes(&self, report: &mut ChapterReport) {
+        if self.reports.is_empty() {
+            if has_both_files(&self.files) {
+                report.assumptions.push(t!("course-check-two-settings").into());
+            }
+            if self.marks_exercises {
+                report.assumptions.push(t!("course-check-only-exercises").into());
+            }
+        }
+
+        if self.reports.len() + 1 == self.chapters.len() {
+            report.omissions.extend(self.omitted_chapters.clone());
+            if !self.is_selection {
+                report.assumptions.extend(crate::Outline::unlisted(&self.files));
+            }
+        }
+    }
+
+    /// Returns whether a chapter is a cheat sheet, whose commands would only disturb the later chapters.
+    fn is_reference(&self, entry: &ChapterEntry) -> bool {
+        let names = format!("{}/{}", entry.title, stem(&entry.path));
+        let names = names.to_lowercase().replace([' ', '-', '_'], "");
+        !self.is_selection
+            && self.chapters.len() > 1
+            && REFERENCE_TITLES.iter().any(|title| names.contains(title))
+    }
+}
+
+/// A course's files, in which one chapter is reduced to its exercises if the course marks them.
+struct ChapterFiles<'a> {
+    check: &'a Check,
+    path: &'a str,
+}
+
+impl Files for ChapterFiles<'_> {
+    fn paths(&self) -> &[String] {
+        self.check.files.paths()
+    }
+
+    fn read(&self, path: &str) -> Option<String> {
+        let text = self.check.files.read(path)?;
+        let is_reduced = self.check.marks_exercises && path == self.path;
+        Some(if is_reduced { only_exercises(&text) } else { text })
+    }
+
+    fn failure(&self, path: &str) -> Option<String> {
+        self.check.files.failure(path)
+    }
 }
 
 /// Returns where **Open in editor** and the check save a file that a chapter names: in the terminal's
@@ -182,11 +244,9 @@ pub fn saved_path(cluster: &Cluster, name: &str) -> String {
     path.strip_prefix(&home).unwrap_or(&path).into()
 }
 
-/// Appends the messages that a list doesn't have yet.
-fn add_new(list: &mut Vec<String>, messages: Vec<String>) {
-    for message in messages {
-        if !list.contains(&message) {
-            list.push(message);
-        }
+/// Appends a message, unless the list has it already.
+fn add_new(list: &mut Vec<String>, message: String) {
+    if !list.contains(&message) {
+        list.push(message);
     }
 }

@@ -8,12 +8,11 @@ use base::path::base_name;
 use terminal::invocation::Invocation;
 use terminal::paste::{self, Open};
 
-pub(crate) use placeholder::is_random_suffix;
 pub use placeholder::{has_placeholder, named_placeholders};
 pub use transcript::Transcript;
 pub(crate) use transcript::{is_output, strip_prompt};
 
-use crate::files::{is_among, is_yaml};
+use crate::files::{has_extension, is_among, is_yaml};
 
 /// Programs that courses often use, besides those that the terminal has or has a hint for.
 const OTHER_PROGRAMS: &str = "kustomize docker podman docker-compose \
@@ -23,6 +22,7 @@ const OTHER_PROGRAMS: &str = "kustomize docker podman docker-compose \
 const EDITORS: &str = "vi vim nvim nano pico emacs code notepad gedit";
 const DATABASE_CLIENTS: &str = "mysql mariadb psql mongo mongosh redis-cli sqlite3";
 const SHELLS: &str = "sh bash ash zsh";
+const SCRIPT_EXTENSIONS: [&str; 6] = ["sh", "bash", "py", "js", "pl", "rb"];
 /// The most lines of a loop or other compound command. Each one compiles the command again.
 const COMPOUND_LINES_MAX: usize = 200;
 
@@ -90,10 +90,33 @@ pub(crate) fn resembles_kubectl(word: &str) -> bool {
 /// Returns whether a line is a command even without a prompt or a language to say so.
 pub fn is_command(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
-    let is_script = word.starts_with("./") || word.ends_with(".sh") && line.trim() != word;
+    let runs_script = word.starts_with("./") || word.ends_with(".sh") && line.trim() != word;
     let is_substitution = is_assignment(word) && word.contains("=$(");
-    (is_program(word) || resembles_kubectl(word) || is_script || is_substitution)
+    (is_program(word) || resembles_kubectl(word) || runs_script || is_substitution)
         && !is_output(line)
+}
+
+/// Returns whether a line could run a program that isn't well known. A file's name, a token and a line such
+/// as `nginx version: 1.27` can't.
+pub(crate) fn may_be_command(line: &str) -> bool {
+    let words = words(line);
+    let Some(program) = words.first() else { return true };
+    if program.starts_with(['$', '(']) || program.starts_with("./") || is_script(program) {
+        return true;
+    }
+
+    // A name may end with a version, as `python3.12` does.
+    let name = base_name(program).trim_end_matches(|c: char| c.is_ascii_digit() || c == '.');
+    let is_name =
+        name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "-_()".contains(c));
+    let is_on_path = !program.contains('/') || program.contains("bin/");
+    let has_option = words[1..].iter().any(|word| word.starts_with('-'));
+    let is_label = words.get(1).is_some_and(|word| word.ends_with(':'));
+    has_option || is_name && is_on_path && !is_label
+}
+
+fn is_script(path: &str) -> bool {
+    has_extension(path, &SCRIPT_EXTENSIONS)
 }
 
 /// Returns whether a line is a command or sets a variable.

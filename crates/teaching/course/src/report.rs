@@ -2,11 +2,9 @@
 
 use api::Json;
 use protocol::{
-    ChapterEntry, ChapterReport, ChapterVerdict, CommandReport, CommandResult, LabReport,
+    ChapterEntry, ChapterReport, ChapterVerdict, CommandReport, CommandResult, EntryKind,
+    LabReport, ReportEntry, Tally,
 };
-
-/// The width of the verdicts' column.
-const VERDICT_WIDTH: usize = 21;
 
 /// Returns whether the check was complete and no command failed, not even as announced.
 pub fn commands_pass(reports: &[ChapterReport]) -> bool {
@@ -14,33 +12,49 @@ pub fn commands_pass(reports: &[ChapterReport]) -> bool {
     is_complete(reports) && commands.all(|command| command.result != CommandResult::Failed)
 }
 
-/// Returns whether the check was complete and no chapter or lab has the verdict "fails".
+/// Returns whether the check was complete and no chapter has the verdict "fails".
 pub fn verdicts_pass(reports: &[ChapterReport]) -> bool {
-    let chapters = reports.iter().filter_map(|report| report.verdict);
-    is_complete(reports)
-        && chapters.chain(lab_verdicts(reports)).all(|it| it != ChapterVerdict::Fails)
+    is_complete(reports) && !reports.iter().any(fails)
 }
 
 /// Returns the whole report as JSON.
 pub fn json(reports: &[ChapterReport]) -> String {
-    Json::Array(reports.iter().map(to_json).collect()).pretty()
+    Json::Array(reports.iter().map(chapter_json).collect()).pretty()
 }
 
-/// Returns what follows the verdicts: the totals, and optionally each chapter's details.
-pub fn summary(reports: &[ChapterReport], has_details: bool) -> String {
-    let chapters: Vec<_> = reports.iter().filter_map(|report| report.verdict).collect();
-    let mut text = format!("\nChapters: {}\n", tally_verdicts(&chapters));
-    let labs = lab_verdicts(reports);
-    if !labs.is_empty() {
-        text += &format!("Labs within chapters: {}\n", tally_verdicts(&labs));
-    }
-    text.push('\n');
+/// Returns a chapter's counts, and a list of what failed, wasn't played or was assumed.
+pub fn chapter(report: &ChapterReport) -> String {
+    let ChapterEntry { title, path } = &report.chapter;
+    let summary = match report.verdict {
+        Some(ChapterVerdict::Reference) => report.reason.clone(),
+        _ => counts(Tally::of(std::slice::from_ref(report))),
+    };
+    let mut lines = vec![format!("{title} ({path}): {summary}")];
 
-    if has_details {
-        text.extend(reports.iter().map(details));
+    for entry in &report.entries {
+        let place = entry.line.map_or(path.clone(), |line| format!("{path}:{line}"));
+        lines.push(format!("  {place}: {}: {}", label(entry.kind), entry.first_line()));
+        let message = entry.message.lines().filter(|line| !line.is_empty());
+        lines.extend(message.map(|line| format!("    {line}")));
     }
-    let commands: Vec<_> = reports.iter().flat_map(|report| &report.commands).collect();
-    text += &format!("Total: {}\n", tally(&commands));
+    for omission in &report.omissions {
+        lines.push(format!("  not checked: {omission}"));
+    }
+    for assumption in &report.assumptions {
+        lines.push(format!("  note: {assumption}"));
+    }
+    terminated(&lines)
+}
+
+/// Returns what follows the chapters: the totals, and why the check doesn't pass.
+pub fn summary(reports: &[ChapterReport]) -> String {
+    let mut text = format!("\nTotal: {}\n", counts(Tally::of(reports)));
+
+    let failing = reports.iter().filter(|report| fails(report));
+    let paths: Vec<&str> = failing.map(|report| report.chapter.path.as_str()).collect();
+    if !paths.is_empty() {
+        text += &format!("These chapters don't pass with --verdicts: {}\n", paths.join(", "));
+    }
     if !is_complete(reports) {
         text += "The check is incomplete: see \"not checked\" above.\n";
     }
@@ -57,69 +71,10 @@ pub fn step(report: &ChapterReport, output: &str) -> String {
     if !output.trim().is_empty() {
         lines.push(output.trim_end().into());
     }
-    if command.result != CommandResult::Ran || !command.detail.is_empty() {
-        lines.push(format!("[{}] {}", label(command.outcome()), command.detail));
-    }
-    terminated(&lines)
-}
-
-/// Returns the verdicts of a chapter and its labs, each with its first cause below it.
-pub fn verdict(report: &ChapterReport) -> String {
-    let explain = |cause: Option<u32>, reason: &str| {
-        let command = cause.and_then(|index| report.commands.get(index as usize));
-        let command = command.map(|it| format!("$ {}", first_line(it))).unwrap_or_default();
-        let lines = [command.as_str(), reason].into_iter().filter(|line| !line.is_empty());
-        lines.map(|line| format!("{:VERDICT_WIDTH$}    {line}", "")).collect::<Vec<_>>()
-    };
-
-    let ChapterEntry { title, path } = &report.chapter;
-    let verdict = report.verdict.map_or("", verdict_label);
-    let mut lines = vec![format!("{verdict:VERDICT_WIDTH$}  {title} ({path})")];
-    lines.extend(explain(report.cause, &report.reason));
-
-    for lab in &report.labs {
-        lines.push(format!("{:VERDICT_WIDTH$}  - {}", verdict_label(lab.verdict), lab.title));
-        lines.extend(explain(lab.cause, &lab.reason));
-    }
-    terminated(&lines)
-}
-
-/// Returns a chapter's counts, and the commands that its author should look at.
-fn details(report: &ChapterReport) -> String {
-    let has_notes = !report.omissions.is_empty() || !report.assumptions.is_empty();
-    if report.commands.is_empty() && report.unplayed_blocks == 0 && !has_notes {
-        return String::new();
-    }
-
-    let commands: Vec<&CommandReport> = report.commands.iter().collect();
-    let mut lines =
-        vec![format!("{} ({}): {}", report.chapter.title, report.chapter.path, tally(&commands))];
-    for command in commands {
-        if !matches!(command.outcome(), "ran" | "standIn" | "expected" | "consequence") {
-            let part = if command.is_optional { " (optional)" } else { "" };
-            let outcome = label(command.outcome());
-            lines.push(format!("  {outcome}{part}: {}", first_line(command)));
-            if !command.detail.is_empty() {
-                lines.push(format!("    {}", command.detail));
-            }
-        }
-    }
-    terminated(&lines) + &notes(report) + "\n"
-}
-
-/// Returns what the check left out or assumed in a chapter.
-pub fn notes(report: &ChapterReport) -> String {
-    let mut lines = Vec::new();
-    match report.unplayed_blocks {
-        0 => {}
-        1 => lines.push("  not played: 1 code block that mentions kubectl".to_owned()),
-        count => lines.push(format!("  not played: {count} code blocks that mention kubectl")),
-    }
-    for omission in &report.omissions {
-        lines.push(format!("  not checked: {omission}"));
-    }
-    for assumption in &report.assumptions {
-        lines.push(format!("  assumed: {assumption}"));
+    match command.result {
+        CommandResult::Ran => {}
+        CommandResult::NotRun => lines.push(format!("[not played] {}", command.detail)),
+        CommandResult::Failed | CommandResult::NeedsRealCluster => lines.push("[failed]".into()),
     }
     terminated(&lines)
 }
@@ -132,63 +87,27 @@ fn is_complete(reports: &[ChapterReport]) -> bool {
     reports.iter().all(|report| report.omissions.is_empty())
 }
 
-fn lab_verdicts(reports: &[ChapterReport]) -> Vec<ChapterVerdict> {
-    reports.iter().flat_map(|report| &report.labs).map(|lab| lab.verdict).collect()
+fn fails(report: &ChapterReport) -> bool {
+    report.verdict == Some(ChapterVerdict::Fails)
 }
 
-fn first_line(command: &CommandReport) -> &str {
-    command.command.lines().next().unwrap_or_default()
+fn counts(tally: Tally) -> String {
+    let labeled = [
+        (tally.ran, "ran"),
+        (tally.failed, label(EntryKind::Failed)),
+        (tally.not_played, label(EntryKind::NotPlayed)),
+        (tally.stuck_pods, label(EntryKind::StuckPod)),
+    ];
+    let present = labeled.into_iter().filter(|(count, _)| *count > 0);
+    let parts: Vec<String> = present.map(|(count, label)| format!("{count} {label}")).collect();
+    if parts.is_empty() { "nothing to run".into() } else { parts.join(", ") }
 }
 
-fn tally(commands: &[&CommandReport]) -> String {
-    let parts = CommandReport::OUTCOMES.into_iter().filter_map(|outcome| {
-        let count = commands.iter().filter(|command| command.outcome() == outcome).count();
-        counted(count, label(outcome))
-    });
-
-    let parts: Vec<String> = parts.collect();
-    if parts.is_empty() { "no commands".into() } else { parts.join(", ") }
-}
-
-fn tally_verdicts(verdicts: &[ChapterVerdict]) -> String {
-    let parts = ChapterVerdict::ALL.into_iter().filter_map(|verdict| {
-        let count = verdicts.iter().filter(|it| **it == verdict).count();
-        counted(count, verdict_label(verdict))
-    });
-    parts.collect::<Vec<_>>().join(", ")
-}
-
-/// Puts a count before a label, whose verb agrees with it.
-fn counted(count: usize, label: &str) -> Option<String> {
-    let plural = label.replace("needs", "need").replace("works", "work").replace("fails", "fail");
-    let label = if count == 1 { label } else { &plural };
-    (count > 0).then(|| format!("{count} {}", label.replace("no commands", "without commands")))
-}
-
-fn verdict_label(verdict: ChapterVerdict) -> &'static str {
-    match verdict {
-        ChapterVerdict::Works => "works",
-        ChapterVerdict::WorksWithStandIn => "works with a stand-in",
-        ChapterVerdict::WorksWithHelp => "works with help",
-        ChapterVerdict::NeedsDownload => "needs a download",
-        ChapterVerdict::NeedsRealCluster => "needs a real cluster",
-        ChapterVerdict::Fails => "fails",
-        ChapterVerdict::CantTell => "can't tell",
-        ChapterVerdict::Reference => "for reference",
-        ChapterVerdict::NoCommands => "no commands",
-    }
-}
-
-/// Returns the label of one of [`CommandReport::OUTCOMES`].
-fn label(outcome: &'static str) -> &'static str {
-    match outcome {
-        "standIn" => "used a stand-in",
-        "expected" => "failed as announced",
-        "download" => "needs a download",
-        "unsupported" => "needs a real cluster",
-        "consequence" => "blocked by the first cause",
-        "skipped" => "not run",
-        plain => plain,
+fn label(kind: EntryKind) -> &'static str {
+    match kind {
+        EntryKind::Failed => "failed",
+        EntryKind::NotPlayed => "not played",
+        EntryKind::StuckPod => "stuck",
     }
 }
 
@@ -202,24 +121,7 @@ fn result_name(result: CommandResult) -> &'static str {
     }
 }
 
-fn to_json(report: &ChapterReport) -> Json {
-    let command_json = |command: &CommandReport| {
-        let mut json = Json::object();
-        json.set("command", command.command.as_str());
-        json.set("result", result_name(command.result));
-        json.set("detail", command.detail.as_str());
-        json.set("finding", command.finding.name());
-        json.set("optional", command.is_optional);
-        json
-    };
-    let lab_json = |lab: &LabReport| {
-        let mut json = Json::object();
-        json.set("title", lab.title.as_str());
-        json.set("verdict", lab.verdict.name());
-        json.set("reason", lab.reason.as_str());
-        json.set("cause", lab.cause.map_or(Json::Null, |index| i64::from(index).into()));
-        json
-    };
+fn chapter_json(report: &ChapterReport) -> Json {
     let list =
         |texts: &[String]| Json::Array(texts.iter().map(|text| text.as_str().into()).collect());
 
@@ -228,11 +130,46 @@ fn to_json(report: &ChapterReport) -> Json {
     json.set("title", report.chapter.title.as_str());
     json.set("verdict", report.verdict.map_or("", ChapterVerdict::name));
     json.set("reason", report.reason.as_str());
-    json.set("cause", report.cause.map_or(Json::Null, |index| i64::from(index).into()));
+    json.set("cause", number_json(report.cause));
     json.set("labs", Json::Array(report.labs.iter().map(lab_json).collect()));
     json.set("unplayedBlocks", i64::from(report.unplayed_blocks));
     json.set("commands", Json::Array(report.commands.iter().map(command_json).collect()));
+    json.set("entries", Json::Array(report.entries.iter().map(entry_json).collect()));
     json.set("assumptions", list(&report.assumptions));
     json.set("omissions", list(&report.omissions));
     json
+}
+
+fn lab_json(lab: &LabReport) -> Json {
+    let mut json = Json::object();
+    json.set("title", lab.title.as_str());
+    json.set("verdict", lab.verdict.name());
+    json.set("reason", lab.reason.as_str());
+    json.set("cause", number_json(lab.cause));
+    json
+}
+
+fn command_json(command: &CommandReport) -> Json {
+    let mut json = Json::object();
+    json.set("command", command.command.as_str());
+    json.set("line", number_json(command.line));
+    json.set("result", result_name(command.result));
+    json.set("detail", command.detail.as_str());
+    json.set("finding", command.finding.name());
+    // The check treats no command as optional, but programs may read the field.
+    json.set("optional", false);
+    json
+}
+
+fn entry_json(entry: &ReportEntry) -> Json {
+    let mut json = Json::object();
+    json.set("kind", entry.kind.name());
+    json.set("line", number_json(entry.line));
+    json.set("code", entry.code.as_str());
+    json.set("message", entry.message.as_str());
+    json
+}
+
+fn number_json(number: Option<u32>) -> Json {
+    number.map_or(Json::Null, |number| i64::from(number).into())
 }

@@ -113,9 +113,12 @@ impl prose::Renderer for SlideText<'_> {
             {
                 html! { <p class="pictures">{ prose::render(children, self) }</p> }
             }
-            TextNode::Image(LinkTarget::File(address), description) => {
+            TextNode::Image(
+                LinkTarget::File(address) | LinkTarget::External(address),
+                description,
+            ) => {
                 let src = self.images.get(address)?.clone();
-                html! { <img {src} alt={description.clone()} onload={self.onload.clone()} /> }
+                html! { <img referrerpolicy="no-referrer" {src} alt={description.clone()} onload={self.onload.clone()} /> }
             }
             TextNode::MissingImage { name, description } => {
                 missing_image::missing_image(name, description, None)

@@ -1,6 +1,5 @@
 //! Renders a chapter, with the links and buttons that act on the course and the cluster.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use i18n::t;
@@ -67,16 +66,6 @@ pub fn Text(props: &TextProps) -> Html {
     }
 }
 
-/// Renders an image that was downloaded. `images` has their `data:` URLs.
-fn downloaded_image(
-    source: &LinkTarget,
-    description: &str,
-    images: &BTreeMap<String, AttrValue>,
-) -> Option<Html> {
-    let (LinkTarget::File(address) | LinkTarget::External(address)) = source else { return None };
-    Some(prose::image(description, images.get(address)?))
-}
-
 struct ChapterText<'a> {
     props: &'a TextProps,
     bus: &'a Bus,
@@ -105,8 +94,12 @@ impl prose::Renderer for ChapterText<'_> {
             }
             TextNode::Link(target, label) => self.link_in_page(target, label)?,
 
-            TextNode::Image(source, description) => {
-                downloaded_image(source, description, &state.images)?
+            TextNode::Image(
+                LinkTarget::File(address) | LinkTarget::External(address),
+                description,
+            ) => {
+                let src = state.images.get(address)?.clone();
+                html! { <img referrerpolicy="no-referrer" {src} alt={description.clone()} /> }
             }
             TextNode::MissingImage { name, description } => {
                 let section = if description.is_empty() { self.section } else { None };

@@ -1,7 +1,5 @@
-//! Tells from a command's words what kind it is: one that reads, changes state, installs a tool or
-//! needs a cloud account.
-
-use cluster::Invocation;
+//! Tells from a command's words what kind it is: one that starts a cluster, installs a tool or needs a
+//! cloud account.
 
 use crate::commands;
 use crate::files::is_among;
@@ -17,26 +15,6 @@ const BUILT_IN_TOOLS: &str =
     "kubectl helm get-helm-3 minikube kind k3d kustomize kubectx docker jq";
 const CLOUD_TOOLS: &str = "aws eksctl gcloud gsutil az doctl ibmcloud oci linode-cli kops";
 
-/// Returns whether a later command may depend on this one.
-pub(super) fn changes_state(command: &str) -> bool {
-    let words = commands::words(command);
-    !is_reading(&words) && !has_word(&words, NETWORK_CLIENTS) && !has_word(&words, "exec exit")
-}
-
-/// Returns whether a command only shows something, so that no later one depends on it.
-pub(super) fn is_reading(words: &[&str]) -> bool {
-    let command = Invocation::parse(words);
-
-    // The words go on after a pipe or a redirection.
-    let writing = if command.is_api_client() { "apply create replace" } else { "> >> apply" };
-    command.is_read_only() && !has_word(words, writing)
-}
-
-/// Returns whether a command shows an application's responses or logs, or makes it reachable.
-pub(super) fn views_application(words: &[&str]) -> bool {
-    has_word(words, "curl wget logs port-forward") || matches!(words, ["minikube", "service", ..])
-}
-
 /// Returns whether a command creates or starts a local cluster.
 pub(super) fn starts_cluster(command: &str) -> bool {
     matches!(
@@ -44,16 +22,6 @@ pub(super) fn starts_cluster(command: &str) -> bool {
         ["minikube", "start", ..]
             | ["kind", "create", "cluster", ..]
             | ["k3d", "cluster", "create", ..]
-    )
-}
-
-/// Returns whether a command stops or deletes a local cluster.
-pub(super) fn ends_cluster(command: &str) -> bool {
-    matches!(
-        commands::words(command)[..],
-        ["minikube", "stop" | "delete" | "pause", ..]
-            | ["kind", "delete", ..]
-            | ["k3d", "cluster", "stop" | "delete", ..]
     )
 }
 

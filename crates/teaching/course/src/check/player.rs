@@ -12,10 +12,10 @@ use i18n::t;
 use scenario::Scenario;
 use shell::files::placeholder;
 
-use super::command_kind::{ends_cluster, starts_cluster};
-use super::output;
+use super::command_kind::starts_cluster;
+use super::{MEDIA_EXTENSIONS, output};
 use crate::commands::{self, Interaction};
-use crate::files::{Files, describe_failure, is_among};
+use crate::files::{Files, describe_failure, has_extension, is_among};
 
 /// How long a command may take. This is longer than the default timeouts of Helm and kubectl.
 pub(super) const COMMAND_MAX: Duration = Duration::secs(330);
@@ -26,14 +26,10 @@ const WATCH_TIME: Duration = Duration::secs(20);
 const PROMPT_TIME: Duration = Duration::secs(45);
 /// The time between two commands.
 const READING_TIME: Duration = Duration::secs(3);
-/// The time that **Run** leaves between the commands of a block.
-const BLOCK_PAUSE: Duration = Duration::millis(500);
 /// How long to wait for a Pod to become ready or to terminate.
 const SETTLE_MAX: Duration = Duration::secs(75);
 /// How long a Pod may fail to start before it counts as stuck.
 const STUCK_TIME: Duration = Duration::secs(60);
-/// The default port of `kubectl proxy`.
-const PROXY_PORT: u16 = 8001;
 const OUTPUT_BYTES_MAX: usize = 256 << 10;
 /// Prints the last exit code after [`STATUS_MARKER`]. The quotes keep an echo of the input from matching.
 const STATUS_COMMAND: &str = "echo orrery-'status'=$?";
@@ -43,14 +39,15 @@ const STATUS_MARKER: &str = "orrery-status=";
 pub(super) struct Outcome {
     pub end: End,
     pub output: String,
-    /// The errors and notes that programs reported, including those that the command discards and the latest
-    /// ones of all containers. Only those whose text is in the output count.
+    /// The errors and notes that its programs reported, including those that it discards.
     pub errors: Vec<ErrorReport>,
+    /// The latest errors of all containers, and the notes about the API server's limits.
+    pub cluster_errors: Vec<ErrorReport>,
 }
 
 impl Outcome {
     fn silent(end: End) -> Outcome {
-        Outcome { end, output: String::new(), errors: Vec::new() }
+        Outcome { end, output: String::new(), errors: Vec::new(), cluster_errors: Vec::new() }
     }
 }
 
@@ -75,16 +72,7 @@ enum Place {
     MissingShell,
 }
 
-/// A Pod that hasn't started in time.
-#[derive(Clone)]
-pub(super) struct StuckPod {
-    pub name: Str,
-    /// What `kubectl get` shows, such as `ImagePullBackOff`.
-    pub status: Str,
-    /// The Secret or ConfigMap that a container waits for.
-    pub missing: Option<Str>,
-}
-
+/// A cluster, and the state of its terminal between two commands.
 #[derive(Clone)]
 pub(super) struct Player {
     cluster: Cluster,
@@ -92,30 +80,22 @@ pub(super) struct Player {
     fresh_cluster: Cluster,
     /// The kubeconfig context of that cluster.
     context: String,
-    /// Whether the check has kept or restored the cluster since a command last started one. The page wouldn't.
-    is_restored: bool,
-    /// The command that ended the last cluster, if no **Run** button gets that far.
-    pub unreached_cleanup: Option<String>,
     /// The course's directory in the terminal.
     directory: String,
     /// The course's files that couldn't be read: each one's name in the home directory, and why.
     unread_files: Vec<(Str, String)>,
+    /// The names of the course's images and other media, which are empty files here.
+    media_names: BTreeSet<String>,
     place: Place,
     /// How many shells were started inside the open one, as by `chroot /host`.
     inner_shells: usize,
-    /// The section's last `ssh`, until its `exit`. The student keeps that login in a second terminal.
-    login: Option<String>,
     /// What was done in the student's place since the caller last emptied this list.
     pub notes: Vec<String>,
-    /// Whether it goes on without waiting for Pods, as **Run** does within a block.
-    pub is_hurried: bool,
     chapter_start: Instant,
-    /// The chapter's Pods that got stuck and never became ready, including deleted ones.
-    pub stuck_pods: Vec<StuckPod>,
+    /// The status of each of the chapter's Pods that got stuck and never became ready, even if it's deleted.
+    pub stuck_pods: BTreeMap<Str, Str>,
     /// The session of the open tunnel.
     tunnel: Option<usize>,
-    /// The local ports of all tunnels so far. In the page, each stays open until the student stops it.
-    tunnel_ports: BTreeSet<u16>,
     /// When each Pod was first seen starting or terminating, by its UID and whether it's terminating.
     unsettled_since: BTreeMap<(Str, bool), Instant>,
     reported_assumptions: BTreeSet<String>,
@@ -139,23 +119,20 @@ impl Player {
             cluster.command(Command::File { name, text: text.into() });
         }
 
+        let media = files.paths().iter().filter(|path| has_extension(path, &MEDIA_EXTENSIONS));
         let mut player = Player {
             directory: cluster.terminal_path(&format!("~/{name}")),
             fresh_cluster: cluster.clone(),
             context: String::new(),
-            is_restored: false,
-            unreached_cleanup: None,
             inner_shells: 0,
-            login: None,
             notes: Vec::new(),
-            is_hurried: false,
             chapter_start: cluster.now(),
-            stuck_pods: Vec::new(),
+            stuck_pods: BTreeMap::new(),
             cluster,
             unread_files,
+            media_names: media.map(|path| base_name(path).to_owned()).collect(),
             place: Place::Terminal,
             tunnel: None,
-            tunnel_ports: BTreeSet::new(),
             unsettled_since: BTreeMap::new(),
             reported_assumptions: BTreeSet::new(),
             images: BTreeMap::new(),
@@ -173,95 +150,53 @@ impl Player {
         &self.cluster
     }
 
-    /// Stops what the last chapter left running, and changes to a folder of the course. Returns a note
-    /// for the report if the cluster had to be restored, now or for an earlier chapter.
-    pub fn begin_chapter(&mut self, folder: &str, has_own_cluster: bool) -> Option<String> {
+    /// Stops what the last chapter left running, and prepares to run `commands` in a folder of the course.
+    pub fn begin_chapter<'a>(&mut self, folder: &str, mut commands: impl Iterator<Item = &'a str>) {
         self.leave_shell();
         self.close_tunnel();
-        let note = if has_own_cluster { None } else { self.restore_cluster() };
+
+        let first_use = commands.find(|line| starts_cluster(line) || line.contains("kubectl "));
+        if first_use.is_some_and(|line| !starts_cluster(line)) && !self.is_reachable() {
+            self.restore_cluster();
+        }
         self.chapter_start = self.cluster.now();
         self.stuck_pods.clear();
-        self.login = None;
 
         let directory = shell_quote(&format!("{}/{folder}", self.directory));
         self.execute(&format!("cd {directory}"), READING_TIME);
-        note
     }
 
     fn remember_cluster(&mut self) {
         let (_, outcome) = self.execute("kubectl config current-context", READING_TIME);
         self.context = outcome.output.trim().to_owned();
         self.fresh_cluster = self.cluster.clone();
-        self.is_restored = false;
     }
 
     /// Recovers from a chapter that switched to a context that doesn't work, or deleted the cluster.
-    fn restore_cluster(&mut self) -> Option<String> {
-        if self.is_reachable() {
-            return self.is_restored.then(|| t!("course-check-restored-earlier").into());
-        }
-
-        self.is_restored = true;
+    fn restore_cluster(&mut self) {
         let command = format!("kubectl config use-context {}", shell_quote(&self.context));
         self.execute(&command, READING_TIME);
         if self.is_reachable() {
-            return Some(t!("course-check-context-restored", name = self.context.as_str()));
+            self.notes.push(t!("course-check-context-restored", name = self.context.as_str()));
+            return;
         }
 
-        self.reset();
-        Some(t!("course-check-cluster-restored").into())
-    }
-
-    /// Returns the cluster and the files to when the cluster was last started.
-    pub fn reset(&mut self) {
         self.cluster = self.fresh_cluster.clone();
         self.unsettled_since.clear();
-        self.place = Place::Terminal;
-        self.inner_shells = 0;
-        self.tunnel = None;
+        self.notes.push(t!("course-check-cluster-restored").into());
 
         // What the discarded cluster assumed is new again.
         self.reported_assumptions.clear();
         self.take_assumptions();
     }
 
-    /// Returns what a command prints in the terminal. It must change nothing.
-    pub fn query(&mut self, command: &str) -> String {
-        self.execute(command, WATCH_TIME).1.output
+    fn is_reachable(&self) -> bool {
+        self.would_succeed("kubectl get namespace default")
     }
 
-    /// Returns the names of the objects that `kubectl get` lists for these arguments.
-    pub fn names(&mut self, arguments: &str) -> Vec<String> {
-        let listing = self.query(&format!("kubectl get {arguments} -o name 2> /dev/null"));
-        listing.lines().map(|line| base_name(line).to_owned()).collect()
-    }
-
-    /// Returns the namespace of the current context.
-    pub fn namespace(&mut self) -> String {
-        let name =
-            self.query("kubectl config view --minify -o 'jsonpath={..namespace}' 2> /dev/null");
-        if name.trim().is_empty() { "default".into() } else { name.trim().into() }
-    }
-
-    /// Returns the names of the workloads with a container whose program isn't run.
-    pub fn stand_ins(&self) -> Vec<Str> {
-        let mut assumptions = self.cluster.server().assumptions();
-        assumptions.retain(|it| output::assumes_stand_in(&it.message));
-        assumptions.iter().map(|it| it.key.name.clone()).collect()
-    }
-
-    /// Returns the absolute path of one of the course's files.
-    pub fn course_path(&self, path: &str) -> String {
-        format!("{}/{path}", self.directory)
-    }
-
-    fn is_reachable(&mut self) -> bool {
-        self.execute("kubectl get namespace default", WATCH_TIME).1.end == End::Exited(0)
-    }
-
-    /// Returns whether commands go to a shell in a container or on a node.
-    pub fn is_in_shell(&self) -> bool {
-        matches!(self.place, Place::Shell(_))
+    /// Tries a command in the terminal of a copy of the cluster.
+    pub fn would_succeed(&self, command: &str) -> bool {
+        self.clone().execute(command, WATCH_TIME).1.end == End::Exited(0)
     }
 
     /// Writes a file, relative to the working directory.
@@ -274,16 +209,10 @@ impl Player {
         self.cluster.read_file(&self.cluster.terminal_path(name))
     }
 
-    pub fn has_file(&self, name: &str) -> bool {
-        self.read_file(name).is_some()
-    }
-
-    /// Returns whether the terminal has a file or a folder.
-    pub fn has_path(&self, name: &str) -> bool {
-        let prefix = self.cluster.terminal_path(name) + "/";
-        let is_inside =
-            |path: &Str| self.cluster.terminal_path(&format!("~/{path}")).starts_with(&prefix);
-        self.has_file(name) || self.cluster.home_files().keys().any(is_inside)
+    /// Returns the names of the course's images and other media that a command has.
+    pub fn media_inputs<'a>(&self, command: &'a str) -> Vec<&'a str> {
+        let words = command.split(|c: char| c.is_whitespace() || "='\"<@".contains(c));
+        words.map(base_name).filter(|name| self.media_names.contains(*name)).collect()
     }
 
     /// Returns the messages about the unread files whose contents a command needs.
@@ -305,7 +234,6 @@ impl Player {
 
     /// Takes note of a command that isn't run, because the next ones may be meant for its shell.
     pub fn skip(&mut self, command: &str) {
-        self.is_restored |= ends_cluster(command) && commands::interaction(command).is_none();
         if is_local(command) {
             self.leave_shell();
         }
@@ -316,7 +244,6 @@ impl Player {
 
     /// Notes a new section of the text, which doesn't continue in a shell that never opened.
     pub fn begin_section(&mut self) {
-        self.login = None;
         if self.place == Place::MissingShell {
             self.place = Place::Terminal;
         }
@@ -325,23 +252,14 @@ impl Player {
     /// Runs a command, and waits for the cluster to settle.
     pub fn run(&mut self, command: &str, interaction: Option<Interaction>) -> Outcome {
         if is_local(command) {
-            if self.is_in_shell() {
-                self.notes.push(t!("course-check-ran-first", command = "exit"));
+            if matches!(self.place, Place::Shell(_)) {
+                let command = command.lines().next().unwrap_or_default();
+                self.notes.push(t!("course-check-left-shell", command));
             }
             self.leave_shell();
         }
 
         let program = commands::words(command).first().copied().unwrap_or_default();
-        if program == "ssh" && commands::opens_shell(command) {
-            self.login = Some(command.into());
-        } else if self.place == Place::Terminal
-            && is_among(program, "systemctl journalctl crictl")
-            && let Some(login) = self.login.clone()
-        {
-            self.run_in_terminal(&login, Some(Interaction::Shell), COMMAND_MAX);
-            self.notes.push(t!("course-check-ran-first", command = login));
-        }
-
         let is_endless = matches!(interaction, Some(Interaction::Watch | Interaction::Tunnel));
         let limit = if is_endless { WATCH_TIME } else { COMMAND_MAX };
         let is_exit = is_among(program, "exit logout");
@@ -370,21 +288,17 @@ impl Player {
             Place::MissingShell => Outcome::silent(End::HadNoShell),
         };
         if is_exit {
-            self.login = None;
             self.leave_shell();
         }
         if is_endless && matches!(outcome.end, End::TimedOut | End::WaitedForInput) {
             outcome.end = End::Continued;
         }
-        outcome.errors.extend(self.cluster.container_errors());
+        outcome.cluster_errors = self.cluster.container_errors();
         let refusals = self.cluster.limit_refusals();
-        outcome.errors.extend(refusals.iter().map(|reason| ErrorReport::gap_note(reason)));
+        outcome.cluster_errors.extend(refusals.iter().map(|reason| ErrorReport::gap_note(reason)));
 
         self.settle();
         if outcome.end == End::Exited(0) && starts_cluster(command) {
-            if let Some(command) = self.unreached_cleanup.take() {
-                self.notes.push(t!("course-check-unreached-cleanup", command));
-            }
             self.remember_cluster();
         }
         outcome
@@ -406,11 +320,11 @@ impl Player {
         let is_tunnel = interaction == Some(Interaction::Tunnel);
         if is_tunnel {
             self.close_tunnel();
-            if let Some(port) = local_port(command)
-                && !self.tunnel_ports.insert(port)
-            {
-                self.notes.push(t!("course-check-freed-port", port));
-            }
+        }
+
+        // The terminal's scripts for completion are empty, and an empty script keeps the last exit code.
+        if command.starts_with("source ") {
+            self.execute("true", READING_TIME);
         }
 
         let (session, mut outcome) = self.execute(command, limit);
@@ -460,7 +374,7 @@ impl Player {
     fn run_in_shell(&mut self, session: usize, command: &str, limit: Duration) -> Outcome {
         // In one line, so that a program that reads its input can't take the second command for it.
         self.send(session, &format!("eval {}; {STATUS_COMMAND}\n", shell_quote(command)));
-        let Outcome { end, output, errors } = self.follow(session, limit);
+        let Outcome { end, output, errors, .. } = self.follow(session, limit);
 
         // The shell echoes its input.
         let echo_end = output.rfind(STATUS_COMMAND).map_or(0, |start| start + STATUS_COMMAND.len());
@@ -469,7 +383,7 @@ impl Player {
         if let Some((printed, status)) = output.split_once(STATUS_MARKER) {
             let code = status.split_whitespace().next().and_then(|code| code.parse().ok());
             let end = End::Exited(code.unwrap_or(1));
-            return Outcome { end, output: printed.to_owned(), errors };
+            return Outcome { output: printed.to_owned(), errors, ..Outcome::silent(end) };
         }
 
         self.send(session, "\x03");
@@ -484,7 +398,7 @@ impl Player {
             End::TimedOut if output.trim_end().ends_with(['#', '$', '>']) => End::WaitedForInput,
             end => end,
         };
-        Outcome { end, output, errors }
+        Outcome { output, errors, ..Outcome::silent(end) }
     }
 
     fn leave_shell(&mut self) {
@@ -566,16 +480,11 @@ impl Player {
                 break if prompt_deadline.is_some() { End::WaitedForInput } else { End::TimedOut };
             }
         };
-        Outcome { end, output, errors }
+        Outcome { output, errors, ..Outcome::silent(end) }
     }
 
     /// Runs the cluster until every Pod is ready, has finished or has had its time.
     fn settle(&mut self) {
-        if self.is_hurried {
-            self.cluster.run_for(BLOCK_PAUSE);
-            return;
-        }
-
         let deadline = self.cluster.now() + SETTLE_MAX;
         loop {
             self.cluster.run_for(READING_TIME);
@@ -605,7 +514,7 @@ impl Player {
             let is_ready = pod.status.phase == "Running"
                 && pod.status.container_statuses.iter().all(|status| status.ready);
             if is_ready || has_finished {
-                self.stuck_pods.retain(|stuck| stuck.name != pod.metadata.name);
+                self.stuck_pods.remove(&pod.metadata.name);
             }
             if !is_terminating && (is_ready || has_finished) {
                 continue;
@@ -617,15 +526,8 @@ impl Player {
 
             let is_overdue =
                 !is_terminating && since > self.chapter_start && now >= since + STUCK_TIME;
-            if is_overdue
-                && self.stuck_pods.iter().all(|stuck| stuck.name != pod.metadata.name)
-                && let Some(status) = stuck_status(pod)
-            {
-                let missing = pod.status.container_statuses.iter().find_map(|container| {
-                    output::missing_configuration(&container.state.waiting.as_ref()?.message)
-                });
-                let name = pod.metadata.name.clone();
-                self.stuck_pods.push(StuckPod { name, status, missing: missing.map(Str::from) });
+            if is_overdue && let Some(status) = stuck_status(pod) {
+                self.stuck_pods.insert(pod.metadata.name.clone(), status);
             }
         }
         is_worth_waiting
@@ -651,13 +553,6 @@ fn starts_inner_shell(command: &str) -> bool {
         [program] | ["chroot" | "nsenter", .., program] => is_shell(program),
         _ => false,
     }
-}
-
-/// Returns the port on which a tunnel listens.
-fn local_port(command: &str) -> Option<u16> {
-    let named =
-        command.split([' ', '=']).find_map(|word| word.split(':').next()?.parse::<u16>().ok());
-    named.or(command.contains(" proxy").then_some(PROXY_PORT))
 }
 
 fn is_local(command: &str) -> bool {

@@ -1,233 +1,169 @@
-//! Decides from a command's outcome whether it ran, failed or needs a real cluster.
+//! Decides from a command's outcome whether it ran, and picks the message that says why it didn't.
 
 use base::Url;
-use cluster::report::{ErrorKind, ErrorReport, Rejection};
+use base::words::edit_distance;
+use cluster::report::{ErrorKind, ErrorReport};
 use i18n::t;
 use protocol::CommandResult;
+use terminal::download::DownloadError;
 
 use super::output;
 use super::player::{COMMAND_MAX, End, Outcome};
-use super::typo::{is_typo, misspells_subcommand};
 use crate::commands;
+use crate::files::is_among;
 use crate::markdown::is_local_host;
 
-const DETAIL_CHARS_MAX: usize = 300;
+const DETAIL_CHARS_MAX: usize = 500;
+/// `kubectl` is here because authors repeat it by mistake.
+const KUBECTL_COMMANDS: &str = "kubectl get describe create apply delete edit expose scale rollout \
+    logs exec label annotate config explain patch replace port-forward cluster-info version";
 
 /// How a command ended, and why.
 pub(super) struct Judgment {
     pub result: CommandResult,
-    /// The error or the reason.
+    /// The error, or the reason why the command wasn't run.
     pub detail: String,
-    /// The cause of that error.
+    /// The kind that the program reported for that error.
     pub kind: ErrorKind,
-    /// Whether it's a program, an add-on or a feature that Orrery lacks.
-    pub is_gap: bool,
-    /// Whether its output shows that it needed a download, which the check doesn't make.
-    pub lacks_internet: bool,
-    /// Whether it was still running at the time limit.
-    pub has_timed_out: bool,
 }
 
 impl Judgment {
-    /// Creates the judgment of a command that has no error of its own.
-    pub fn new(result: CommandResult, detail: &str) -> Judgment {
-        Judgment {
-            result,
-            detail: detail.into(),
-            kind: ErrorKind::Other,
-            is_gap: false,
-            lacks_internet: false,
-            has_timed_out: false,
-        }
+    pub fn not_run(reason: &str) -> Judgment {
+        Judgment { result: CommandResult::NotRun, detail: reason.into(), kind: ErrorKind::Other }
     }
 }
 
-/// Judges a command that was run.
+/// Judges a command that was entered.
 pub(super) fn judge(command: &str, outcome: &Outcome) -> Judgment {
-    let (result, mut detail) = result_of(command, outcome);
-    let kind = error_kind(&detail, outcome);
-    let is_gap =
-        result == CommandResult::NeedsRealCluster && (lacks_program(&kind) || lacks_feature(&kind));
-
-    // kubectl first describes the object that it couldn't look up, and names the cause last.
-    if detail.starts_with(output::LOOKUP_FAILURE) {
-        let mut lines = outcome.output.lines();
-        detail = lines.find(|line| line.starts_with("from server for:")).map_or(detail, shorten);
+    match outcome.end {
+        End::WaitedForInput => return Judgment::not_run(t!("course-check-input")),
+        End::HadNoShell => return Judgment::not_run(t!("course-check-no-shell")),
+        End::Exited(_) | End::Continued | End::TimedOut => {}
     }
 
-    let mut downloads = outcome.errors.iter().filter(|note| note.kind == ErrorKind::DownloadNote);
-    let lacks_internet = downloads.any(|note| starts_in(note, &outcome.output));
-    let has_timed_out = outcome.end == End::TimedOut;
-    Judgment { result, detail, kind, is_gap, lacks_internet, has_timed_out }
-}
-
-fn result_of(command: &str, outcome: &Outcome) -> (CommandResult, String) {
     let words = commands::words(command);
-    let has_succeeded = matches!(outcome.end, End::Exited(0) | End::Continued);
-
-    // The errors in logs and descriptions are those of the application.
-    let mut first_stage = words.iter().take_while(|word| **word != "|");
-    let prints_logs = first_stage.any(|word| matches!(*word, "logs" | "describe" | "cat"));
-    let is_relevant = |line: &&str| {
-        let is_hidden_by_pipe = words.contains(&"|")
-            && (matches!(reported(line, outcome), Some(ErrorKind::Rejected(_)))
-                || is_error_of_stage(line, &words));
-        !line.is_empty() && (!has_succeeded || !prints_logs || is_hidden_by_pipe)
-    };
-    let lines: Vec<&str> = outcome.output.lines().map(str::trim).filter(is_relevant).collect();
-    let kinds: Vec<ErrorKind> = lines.iter().map(|line| error_kind(line, outcome)).collect();
-
-    // A pipeline can succeed in spite of a missing program.
-    if let Some(index) = kinds.iter().position(lacks_program) {
-        let result = if is_typo(&kinds[index]) {
-            CommandResult::Failed
-        } else {
-            CommandResult::NeedsRealCluster
+    let Some(Failure { message, kind }) = failure(&words, outcome) else {
+        return Judgment {
+            result: CommandResult::Ran,
+            detail: String::new(),
+            kind: ErrorKind::Other,
         };
-        return (result, shorten(lines[index]));
-    }
-
-    // `kubectl auth can-i` and `diff` answer a question with their exit code.
-    let is_answer = outcome.end == End::Exited(1)
-        && words.iter().any(|word| matches!(*word, "can-i" | "diff"))
-        && !lines.iter().any(|line| {
-            matches!(
-                reported(line, outcome),
-                Some(ErrorKind::MissingFile(_) | ErrorKind::NotSimulated)
-            )
-        });
-    // So does `systemctl status`, for a unit that isn't running.
-    let is_answer =
-        is_answer || outcome.end == End::Exited(3) && words.first() == Some(&"systemctl");
-    let stage_error = || lines.iter().find(|line| is_error_of_stage(line, &words));
-    let error = first_error(&lines).or_else(|| stage_error().map(|line| shorten(line)));
-    let detail = match (outcome.end, error) {
-        (End::WaitedForInput, _) => {
-            return (CommandResult::NotRun, t!("course-check-input").into());
-        }
-        (End::HadNoShell, _) => return (CommandResult::NotRun, t!("course-check-no-shell").into()),
-        (_, Some(error)) => error,
-        _ if has_succeeded || is_answer => return (CommandResult::Ran, String::new()),
-        (End::Exited(code), None) => {
-            let own = || (0..lines.len()).filter(|index| kinds[*index] != ErrorKind::RemoteExit);
-            let meaningful = own().rfind(|index| output::is_error(lines[*index]));
-            meaningful
-                .or(own().next_back())
-                .map_or_else(|| t!("course-check-exit-code", code), |index| shorten(lines[index]))
-        }
-        (_, None) => t!("course-check-timeout", seconds = COMMAND_MAX.as_secs()),
     };
 
-    if names_authors_pod(&error_kind(&detail, outcome), &words) {
-        return (CommandResult::NotRun, t!("course-check-placeholder").into());
-    }
-
-    // A container without a published port may be a server too, which the student interrupts.
-    if matches!(words[..], ["docker" | "podman", "run", ..])
-        && !matches!(outcome.end, End::Exited(_))
-        && first_error(&lines).is_none()
-    {
-        return (CommandResult::Ran, String::new());
-    }
-
-    match kinds.iter().position(lacks_feature).filter(|index| !is_typo(&kinds[*index])) {
-        _ if misspells_subcommand(&words) => (CommandResult::Failed, detail),
-        Some(index) => (CommandResult::NeedsRealCluster, shorten(lines[index])),
-        // Adding a Helm repository needs the internet.
-        None if downloads(&words) || kinds.contains(&ErrorKind::MissingRepository) => {
-            (CommandResult::NeedsRealCluster, detail)
+    // This decides only the exit code and a field of the JSON. A misspelled name fails on any cluster.
+    let is_lacking = match &kind {
+        ErrorKind::UnavailableProgram | ErrorKind::NotSimulated | ErrorKind::MissingRepository => {
+            true
         }
-        None => (CommandResult::Failed, detail),
+        ErrorKind::DownloadNote => !words.iter().any(|word| is_local_address(word)),
+        ErrorKind::UnknownProgram(name) => !commands::resembles_kubectl(name),
+        ErrorKind::UnknownCommand(name) => !resembles(name, KUBECTL_COMMANDS.split(' ')),
+        ErrorKind::UnknownResourceType(name) | ErrorKind::UnknownKind { kind: name, .. } => {
+            !resembles(name, api::KINDS.iter().flat_map(|info| [info.plural, info.singular]))
+        }
+        _ => false,
+    };
+    let result = if is_lacking { CommandResult::NeedsRealCluster } else { CommandResult::Failed };
+
+    // The terminal's advice is to download the file in the page, but only its host decides whether that works.
+    let advice = DownloadError::NotRequested.to_string();
+    let message = message.replace(&advice, t!("course-check-no-download"));
+    Judgment { result, detail: shorten(&message), kind }
+}
+
+/// An error that a command printed.
+struct Failure {
+    message: String,
+    kind: ErrorKind,
+}
+
+/// Returns a command's error, if it has one. An error that it discards, as with `2>/dev/null`, doesn't count.
+fn failure(words: &[&str], outcome: &Outcome) -> Option<Failure> {
+    let has_succeeded = matches!(outcome.end, End::Exited(0) | End::Continued);
+    let lines: Vec<&str> =
+        outcome.output.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+
+    // The errors of containers also appear in their logs, so they count only if the command failed.
+    let mut reports: Vec<&ErrorReport> = outcome.errors.iter().collect();
+    if !has_succeeded {
+        reports.extend(&outcome.cluster_errors);
+    }
+    reports.retain(|report| report.kind != ErrorKind::RemoteExit && is_shown(report, outcome));
+
+    // A pipeline or a list can succeed in spite of an error.
+    let reported = reports.iter().find(|report| !report.kind.is_note());
+    let prints_text = words.iter().any(|word| is_among(word, "logs describe cat echo"));
+    let printed = lines.iter().find(|line| output::starts_error(line));
+    let printed = printed.filter(|_| !has_succeeded || !prints_text);
+
+    let mut message = match (reported, printed) {
+        (Some(report), _) => report.text.trim().to_owned(),
+        (None, Some(line)) => line.to_string(),
+        (None, None) if has_succeeded || is_answer(words, outcome.end) => return None,
+        (None, None) => describe_end(&lines, outcome.end),
+    };
+    let mut kind = reported.map_or(ErrorKind::Other, |report| report.kind.clone());
+
+    // A note explains the error, which may quote it.
+    if let Some(note) = reports.iter().find(|report| report.kind.is_note()) {
+        if !message.contains(note.text.trim()) {
+            message = format!("{message}\n{}", note.text.trim());
+        }
+        let is_download = note.kind == ErrorKind::DownloadNote;
+        kind = if is_download { ErrorKind::DownloadNote } else { ErrorKind::NotSimulated };
+    } else if kind == ErrorKind::Other && output::names_gap(&message) {
+        kind = ErrorKind::NotSimulated;
+    }
+    Some(Failure { message, kind })
+}
+
+fn is_shown(report: &ErrorReport, outcome: &Outcome) -> bool {
+    let first_line = report.text.lines().next().unwrap_or_default().trim();
+    !first_line.is_empty() && outcome.output.contains(first_line)
+}
+
+/// Returns whether a command answers a question with its exit code.
+fn is_answer(words: &[&str], end: End) -> bool {
+    match end {
+        End::Exited(1) => words.iter().any(|word| is_among(word, "can-i diff")),
+        End::Exited(3) => words.first() == Some(&"systemctl"),
+        _ => false,
     }
 }
 
-/// Returns the cause of the error that a line of a command's output shows.
-///
-/// An error that the command discards, as with `2>/dev/null`, is in no line and so doesn't count.
-fn error_kind(line: &str, outcome: &Outcome) -> ErrorKind {
-    let kind = reported(line, outcome).unwrap_or(&ErrorKind::Other);
-
-    // A rejection or an error without a cause may quote a note, such as that of an API server's limit.
-    let may_be_gap = match kind {
-        ErrorKind::Rejected(rejection) => rejection.reason != "NotFound",
-        kind => *kind == ErrorKind::Other,
+/// Describes a failure for which no program reported an error.
+fn describe_end(lines: &[&str], end: End) -> String {
+    let End::Exited(code) = end else {
+        return t!("course-check-timeout", seconds = COMMAND_MAX.as_secs());
     };
-    if may_be_gap && is_about_gap(line, outcome) { ErrorKind::NotSimulated } else { kind.clone() }
+
+    let mut own_lines = lines.iter().filter(|line| !output::repeats_exit_code(line));
+    let error = own_lines.clone().rfind(|line| output::is_error(line) || output::names_gap(line));
+    match (error, own_lines.next_back()) {
+        (Some(error), _) => error.to_string(),
+        (None, Some(line)) => t!("course-check-exit-code-after", code, line = *line),
+        (None, None) => t!("course-check-exit-code", code),
+    }
 }
 
-/// Returns whether a line shows a note about a gap in the simulator.
-fn is_about_gap(line: &str, outcome: &Outcome) -> bool {
-    let shown = || outcome.errors.iter().filter(|error| starts_in(error, line));
-    let is_reported = shown().next().is_some();
-
-    shown().any(|error| error.kind == ErrorKind::GapNote)
-        || output::quotes_pattern_gap(line)
-        || (!is_reported && output::names_gap(line))
+/// Returns whether a word is a URL that isn't on the internet, such as one on `example.com`.
+fn is_local_address(word: &str) -> bool {
+    let url = Url::parse(word.trim_matches(['"', '\'']));
+    url.scheme.is_some() && is_local_host(url.host)
 }
 
-/// Returns the cause of the reported error that starts in a line.
-fn reported<'a>(line: &str, outcome: &'a Outcome) -> Option<&'a ErrorKind> {
-    let shown = outcome.errors.iter().filter(|error| starts_in(error, line));
-    shown.map(|error| &error.kind).find(|kind| **kind != ErrorKind::Other && !kind.is_note())
+/// Returns whether a name is at most one letter away from a built-in one. Another first letter makes it a
+/// different name, such as Knative's `kservice`.
+fn resembles<'a>(name: &str, mut built_in: impl Iterator<Item = &'a str>) -> bool {
+    let name = name.to_lowercase();
+    built_in.any(|known| {
+        name.chars().next() == known.chars().next() && edit_distance(&name, known) <= 1
+    })
 }
 
-fn starts_in(error: &ErrorReport, line: &str) -> bool {
-    let first_line = error.text.lines().next().unwrap_or_default().trim();
-    !first_line.is_empty() && line.contains(truncated(first_line))
-}
-
-fn lacks_program(error: &ErrorKind) -> bool {
-    matches!(error, ErrorKind::UnknownProgram(_) | ErrorKind::UnavailableProgram)
-}
-
-/// Returns whether an error may be about a plugin, an add-on or a feature that Orrery lacks.
-fn lacks_feature(error: &ErrorKind) -> bool {
-    matches!(
-        error,
-        ErrorKind::UnknownCommand(_)
-            | ErrorKind::UnknownResourceType(_)
-            | ErrorKind::UnknownKind { .. }
-            | ErrorKind::NotSimulated
-    )
-}
-
-/// Returns whether a line is the error of a program in a pipeline, whose exit code the shell drops.
-fn is_error_of_stage(line: &str, words: &[&str]) -> bool {
-    let program = line.split_once(": ").map(|(program, _)| program);
-    words.contains(&"|")
-        && program.is_some_and(|program| words.contains(&program))
-        && output::is_error(line)
-}
-
-/// Returns the first error, with its next line if it ends with a colon.
-fn first_error(lines: &[&str]) -> Option<String> {
-    let error = &lines[lines.iter().position(|line| output::starts_error(line))?..];
-    let length = if error[0].ends_with(':') { error.len().min(2) } else { 1 };
-    Some(shorten(&error[..length].join(" ")))
-}
-
-/// Returns whether an error is about a Pod with a generated name that the command spells out.
-fn names_authors_pod(error: &ErrorKind, words: &[&str]) -> bool {
-    let ErrorKind::Rejected(Rejection { reason, kind, name, .. }) = error else { return false };
-    reason == "NotFound"
-        && kind == "pods"
-        && words.iter().any(|word| word.contains(name.as_str()))
-        && name.rsplit_once('-').is_some_and(|(_, suffix)| commands::is_random_suffix(suffix))
-}
-
-/// Returns whether a command needs the internet.
-fn downloads(words: &[&str]) -> bool {
-    let is_remote = |word: &&str| {
-        let url = Url::parse(word.trim_matches(['"', '\'']));
-        url.scheme.is_some() && !is_local_host(url.host) && url.host.contains(char::is_alphabetic)
-    };
-    matches!(words, ["helm", "repo", ..]) || words.iter().any(is_remote)
-}
-
-fn shorten(line: &str) -> String {
-    truncated(line).to_owned()
-}
-
-fn truncated(line: &str) -> &str {
-    line.char_indices().nth(DETAIL_CHARS_MAX).map_or(line, |(end, _)| &line[..end])
+fn shorten(message: &str) -> String {
+    match message.char_indices().nth(DETAIL_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &message[..end]),
+        None => message.into(),
+    }
 }

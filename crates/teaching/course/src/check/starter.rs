@@ -59,18 +59,6 @@ pub(super) fn write(check: &Check) -> String {
     text + &unknown_images
 }
 
-/// Returns whether a manifest has an image that neither the catalog nor the course describes.
-pub(super) fn has_unknown_image(check: &Check, manifest: &str) -> bool {
-    let mut registry = ImageRegistry::default();
-    registry.add(&check.player.cluster().config().images);
-
-    let names =
-        manifest.split(" image: ").skip(1).filter_map(|rest| rest.split_whitespace().next());
-    let mut references =
-        names.filter_map(|name| Reference::parse(name.trim_matches(['"', '\''])).ok());
-    references.any(|reference| Arc::ptr_eq(registry.find(&reference), &registry.unknown()))
-}
-
 /// How a course uses the images of one repository.
 #[derive(Clone, Default)]
 struct Usage {

@@ -45,7 +45,7 @@ fn has_name_prefix(words: &[&str]) -> bool {
 }
 
 /// Returns whether Kubernetes could have generated the last part of a name.
-pub(crate) fn is_random_suffix(part: &str) -> bool {
+fn is_random_suffix(part: &str) -> bool {
     part.len() == 5 && is_random(part)
 }
 
@@ -89,7 +89,8 @@ fn is_searched_for(name: &str, text: &str) -> bool {
 fn is_blank_to_fill(word: &str) -> bool {
     let lowercase = word.to_lowercase();
     let value = word.rsplit(['=', ':']).next().unwrap_or_default();
-    let is_bracketed = value.strip_prefix('[').is_some_and(|rest| {
+    let bracketed = value.strip_prefix('[').or(word.strip_prefix('['));
+    let is_bracketed = bracketed.is_some_and(|rest| {
         rest.starts_with('-') || rest.starts_with(char::is_alphabetic) && !rest.contains("a-z")
     });
 

@@ -1,13 +1,15 @@
 //! Separates the commands of a code block from their prompts and sample output.
 
+use terminal::invocation::kind_named;
 use terminal::paste;
 
-use super::{PendingCommand, is_assignment, is_command, is_program, typed_file};
+use super::{PendingCommand, is_assignment, is_command, is_program, is_script, typed_file};
 use crate::files::is_among;
 
 /// What kubectl prints after an object's name.
 const RESULTS: &str = "created configured unchanged deleted exposed scaled labeled annotated \
-    patched edited replaced restarted updated autoscaled cordoned uncordoned drained tainted";
+    patched edited replaced restarted updated autoscaled cordoned uncordoned drained tainted \
+    uninstalled";
 /// The lines with which authors show the end of typed input, in lowercase and without spaces.
 const INPUT_ENDS: &str = "^d ^c ctrl+d ctrl-d ctrl+c ctrl-c <ctrl+d> <ctrl-d> [ctrl+d] eof";
 const WINDOWS_PROGRAMS: &str = "choco winget scoop SET setx";
@@ -77,8 +79,9 @@ impl Transcript {
             // A lone word below a command is more likely its result than another program.
             let is_lone_word = !line.trim().contains([' ', '/', '=', '$', '('])
                 && script.last().is_some_and(|last| !is_blank(last) && !last.starts_with('#'));
-            is_in_output |=
-                is_lone_word || script.last().is_some_and(|last| is_printed_by(line, last));
+            is_in_output |= is_lone_word
+                || script.last().is_some_and(|last| is_printed_by(line, last))
+                || line.starts_with(' ') && script.last().is_some_and(|last| is_inner_prompt(last));
 
             // An author may leave the prompt off a command in a paragraph of its own.
             has_prompts &= !(line.starts_with("kubectl ") && starts_paragraph);
@@ -145,6 +148,11 @@ fn is_printed_by(line: &str, command: &str) -> bool {
         && !line.split_whitespace().any(is_argument)
 }
 
+/// Returns whether a line is an indented command after `#`, which is how authors show a container's shell.
+fn is_inner_prompt(line: &str) -> bool {
+    line.starts_with(' ') && line.trim_start().strip_prefix("# ").is_some_and(is_command)
+}
+
 fn is_blank(line: &&str) -> bool {
     line.trim().is_empty()
 }
@@ -159,10 +167,11 @@ fn is_redirection(line: &str) -> bool {
 }
 
 /// Many programs are also English words, so a comment such as "# watch the Pods" isn't a command.
+/// Neither is a label such as "# docker-compose file".
 fn is_root_command(line: &str) -> bool {
     let program = line.split(' ').next().unwrap_or_default();
     is_among(program, "kubectl helm kubeadm docker minikube curl")
-        || is_command(line) && line.contains(['/', '-'])
+        || is_command(line) && line.contains(['/', '-']) && !line.ends_with(" file")
 }
 
 /// Returns the command after a prompt, or `None` if the line has no prompt.
@@ -202,7 +211,22 @@ pub(crate) fn is_output(line: &str) -> bool {
     let is_table_row = columns > 2 && !code.contains(" -") && !is_spaced_command
         || columns > 1 && !is_program(first);
     let is_label = first.ends_with([':', ',', '/']) || first.contains("://");
-    !starts_like_program || is_label || is_table_row || is_result(&words)
+    let opens_section = words.get(1) == Some(&"{") && !first.ends_with("()");
+    !starts_like_program
+        || is_label
+        || opens_section
+        || is_table_row
+        || is_object_name(first)
+        || is_result(&words)
+}
+
+/// Returns whether a word names an object as kubectl prints it, such as `deployment.apps/web`.
+fn is_object_name(word: &str) -> bool {
+    let Some((resource, name)) = word.split_once('/') else { return false };
+    let kind = resource.split('.').next().unwrap_or_default();
+    kind_named(kind).is_some_and(|info| info.singular == kind)
+        && !name.contains('/')
+        && !is_script(name)
 }
 
 /// Returns whether words are a result of kubectl, such as `pod/web created` or `pod "web" deleted`.

@@ -154,7 +154,8 @@ fn command_block(
     } else {
         commands.iter().take(3).any(|command| commands::is_command(first_line(command)))
     };
-    let is_runnable = is_prompted || is_marked || is_known || is_shell && !is_announced;
+    let is_labeled = is_shell && !is_announced && commands::may_be_command(first_command);
+    let is_runnable = is_prompted || is_marked || is_known || is_labeled;
     let has_placeholder = commands.iter().any(|command| commands::has_placeholder(command));
     is_runnable.then_some(CommandBlock {
         source: code.into(),

@@ -24,6 +24,41 @@ fn check_not_runnable(language: &str, code: &str) {
 }
 
 #[test]
+fn output_that_is_labeled_as_shell_code_is_not_runnable() {
+    for output in [
+        "deployment.apps/tea\nREVISION  CHANGE-CAUSE\n1         <none>",
+        "deployment.apps/tea with revision #1\nPod Template:",
+        "deployment.apps/tea rolled back",
+        "release \"tea\" uninstalled",
+        "nginx version: nginx/1.27.0",
+        "index.html",
+        "/etc/kubernetes/manifests/etcd.yaml",
+        "events { }\nhttp {\n}",
+        "# docker-compose file\nservices: {}",
+    ] {
+        check_not_runnable("bash", output);
+    }
+
+    let history = "kubectl rollout history deployment tea";
+    check_text(
+        &format!("```bash\n{history}\n```\n```bash\ndeployment.apps/tea\nREVISION\n```"),
+        &format!("Run({history} => deployment.apps/tea\nREVISION)"),
+    );
+    check(
+        "",
+        "kubectl exec -it tea -- sh\n  # echo $A\n  hello there",
+        "Run(kubectl exec -it tea -- sh\n  # echo $A =>   hello there)",
+    );
+}
+
+#[test]
+fn a_program_that_orrery_does_not_know_is_runnable_in_shell_code() {
+    for command in ["teactl brew", "bin/teactl", "job/start.sh", "python3.12 a"] {
+        check("bash", command, &format!("Run({command})"));
+    }
+}
+
+#[test]
 fn commands_need_no_language() {
     check("", "# list\nkubectl get pods", "Run(# list\nkubectl get pods)");
     check("container", "hostname", "Run(hostname)");
