@@ -9,8 +9,11 @@ mod markup;
 mod properties;
 mod recognize;
 mod rows;
+mod separators;
 mod syntax;
+mod unread;
 
+use api::Json;
 use base::{BTreeMap, BTreeSet};
 use i18n::t;
 
@@ -18,13 +21,14 @@ use super::code::dedent;
 use super::html::Arguments;
 use super::links::find_file;
 use super::without_image_data;
-use crate::files::{FileIndex, is_among};
+use crate::files::{FileIndex, ancestors, is_among, join};
 use crate::sections::scene_comment;
 use markup::Markup;
 pub(super) use markup::class_opening;
 use properties::{Properties, REMARK_PROPERTIES, directives, property, split_head};
 use recognize::{Recognition, recognize};
-use rows::{Row, rows};
+use rows::{Row, is_hidden};
+use separators::Separators;
 use syntax::{Syntax, Tool};
 
 const SLIDES_MAX: usize = 2_000;
@@ -33,6 +37,8 @@ const BYTES_MAX: usize = 2 << 20;
 const IMPORT_DEPTH_MAX: usize = 3;
 /// A background on more slides is a decoration.
 const BACKGROUND_USES_MAX: usize = 2;
+/// The file in which reveal-md looks for the settings that the front matter lacks.
+const REVEAL_MD_FILE: &str = "reveal-md.json";
 /// Where a template of remark puts a slide's own text.
 const CONTENT: &str = "{{content}}";
 
@@ -41,6 +47,8 @@ pub(super) struct Deck {
     pub slides: Vec<Slide>,
     /// Whether the file may also be ordinary text, in which `Note:` addresses the reader.
     pub is_guess: bool,
+    /// A message for each setting that may hide something, and isn't understood.
+    pub warnings: Vec<String>,
     /// The paths of the files that it takes slides or code from.
     imports: BTreeSet<String>,
 }
@@ -60,7 +68,8 @@ pub(super) struct Slide {
 pub fn is_deck(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     let (head, body) = split_head(&text);
-    recognize(&head, &rows(body), "").is_some()
+    let separators = Separators::read(&head);
+    recognize(&head, &separators.rows(body), separators, "").is_some()
 }
 
 /// Returns the other files that the deck at `path` takes slides or code from, if it has been downloaded.
@@ -87,7 +96,12 @@ pub(crate) fn with_hugo_notes(head: &str, mut body: String) -> String {
 /// Reads the file at `path`, whose `text` includes its front matter. Returns `None` if it isn't a deck.
 pub(super) fn read(text: &str, path: &str, index: &FileIndex<'_>) -> Option<Deck> {
     let (head, body) = split_head(text);
-    let Recognition { syntax, is_guess } = recognize(&head, &rows(body), path)?;
+    let configuration = reveal_md_configuration(path, index);
+    let fields = configuration.iter().flat_map(Json::fields);
+    let defaults = fields.filter_map(|(key, value)| Some((key.as_str(), value.as_str()?)));
+    let separators = Separators::read(&Properties(defaults.chain(head.0.clone()).collect()));
+    let Recognition { syntax, is_guess } =
+        recognize(&head, &separators.rows(body), separators, path)?;
 
     let mut reader = Reader {
         index,
@@ -96,6 +110,7 @@ pub(super) fn read(text: &str, path: &str, index: &FileIndex<'_>) -> Option<Deck
         layout: String::new(),
         templates: BTreeMap::new(),
         imports: BTreeSet::new(),
+        unread: unread::in_head(&text[..text.len() - body.len()]),
         bytes: 0,
     };
     reader.read_file(text, path, 0);
@@ -104,8 +119,24 @@ pub(super) fn read(text: &str, path: &str, index: &FileIndex<'_>) -> Option<Deck
         index.omit(t!("course-deck-truncated", path, slides = SLIDES_MAX, max = BYTES_MAX >> 20));
     }
 
+    let invalid = reader.syntax.declared.invalid.iter();
+    let invalid = invalid.map(|setting| t!("course-deck-invalid-separator", path, setting));
+    let unread =
+        reader.unread.iter().map(|setting| t!("course-deck-unread-setting", path, setting));
+    let warnings: Vec<String> = invalid.chain(unread).collect();
+    for warning in &warnings {
+        index.omit(warning.clone());
+    }
+
     show_backgrounds(&mut reader.slides);
-    Some(Deck { slides: reader.slides, is_guess, imports: reader.imports })
+    Some(Deck { slides: reader.slides, is_guess, warnings, imports: reader.imports })
+}
+
+/// Reads reveal-md's file of settings, from the deck's folder or one above it.
+fn reveal_md_configuration(path: &str, index: &FileIndex<'_>) -> Option<Json> {
+    let mut paths = ancestors(path).filter_map(|folder| join(folder, REVEAL_MD_FILE));
+    let file = paths.find(|file| index.has_file(file))?;
+    crate::front_matter::parse_yaml(&index.require(&file)?)
 }
 
 struct Reader<'a> {
@@ -117,6 +148,8 @@ struct Reader<'a> {
     /// The text of remark's named slides.
     templates: BTreeMap<String, String>,
     imports: BTreeSet<String>,
+    /// The names of the settings that may hide something, and aren't understood.
+    unread: BTreeSet<String>,
     /// How much of [`BYTES_MAX`] is used.
     bytes: usize,
 }
@@ -136,7 +169,7 @@ impl Reader<'_> {
 
     fn read_file(&mut self, text: &str, path: &str, depth: usize) {
         let (head, body) = split_head(text);
-        let rows = rows(body);
+        let rows = self.syntax.declared.rows(body);
         let file = File {
             path,
             end_tags: body.split("</").skip(1).filter_map(|rest| rest.split('>').next()).collect(),
@@ -157,13 +190,16 @@ impl Reader<'_> {
                 }
             }
 
-            let (properties, part) = match tool {
-                Tool::Remark => split_properties(part),
-                _ => (pending.take().unwrap_or_default(), part),
+            let (properties, part) = match (tool, pending.take()) {
+                (Tool::Remark, _) => split_properties(part),
+                (Tool::Slidev, None) => split_yaml_head(part),
+                (_, head) => (head.unwrap_or_default(), part),
             };
-            if properties.is_true("hide disabled exclude") || part.iter().any(hides_slide) {
+            if is_slide_hidden(tool, &properties, part) {
                 continue;
             }
+
+            self.unread.extend(unread::on_slide(&properties, part));
             match properties.get("src") {
                 Some(address) => self.import(address, path, depth),
                 None => self.add_slide(part, &properties, &file),
@@ -372,6 +408,18 @@ fn slide_head<'r>(part: &'r [Row<'_>]) -> Option<Properties<'r>> {
     Properties::parse(part.iter().map(|row| row.text.as_str()))
 }
 
+/// Splits a `yaml` block off the top of a slide. Slidev reads that as front matter, whatever it has.
+fn split_yaml_head<'r, 'a>(part: &'r [Row<'a>]) -> (Properties<'r>, &'r [Row<'a>]) {
+    let blank_count =
+        part.iter().take_while(|row| row.is_blank() && row.comments.is_empty()).count();
+    match &part[blank_count..] {
+        [block, rest @ ..] if ["```yaml", "```yml"].iter().any(|it| block.text.starts_with(it)) => {
+            (Properties(block.text.lines().filter_map(property).collect()), rest)
+        }
+        _ => (Properties::default(), part),
+    }
+}
+
 /// Splits the properties off the top of a slide of remark.
 fn split_properties<'r, 'a>(part: &'r [Row<'a>]) -> (Properties<'r>, &'r [Row<'a>]) {
     let is_property = |row: &&Row<'a>| {
@@ -399,10 +447,17 @@ fn is_magic_move(row: &Row<'_>) -> bool {
     row.is_code && opening.starts_with("````") && opening.contains("magic-move")
 }
 
-fn hides_slide(row: &Row<'_>) -> bool {
-    let mut attributes =
-        row.comments.iter().filter_map(|comment| comment.trim().strip_prefix(".slide:"));
-    attributes.any(|text| Arguments::parse(text).get(&["data-visibility"]) == Some("hidden"))
+/// Returns whether a slide's tool leaves it out. Marp has no setting for that.
+fn is_slide_hidden(tool: Tool, properties: &Properties<'_>, rows: &[Row<'_>]) -> bool {
+    match tool {
+        Tool::Marp => false,
+        Tool::Remark => properties.is_true("exclude"),
+        Tool::Slidev => properties.is_truthy("hide") || properties.is_truthy("disabled"),
+        Tool::Reveal => {
+            let comments = rows.iter().flat_map(|row| &row.comments);
+            comments.filter_map(|comment| comment.trim().strip_prefix(".slide:")).any(is_hidden)
+        }
+    }
 }
 
 /// Returns the label of a line such as `[docs]: https://kubernetes.io`, and that line.

@@ -43,6 +43,8 @@ pub(super) fn build_deck(
     let mut builder = Builder::new(heading, path, index);
     builder.is_deck = true;
     let mut nodes = builder.read_blocks("");
+    // A lecturer has to see these before presenting, and may never scroll to the end.
+    nodes.extend(deck.warnings.iter().map(|warning| crate::notice(warning)));
     let mut slides = Vec::new();
 
     for (number, slide) in (1_usize..).zip(&deck.slides) {

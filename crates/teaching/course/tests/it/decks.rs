@@ -72,6 +72,76 @@ fn reveal_has_vertical_slides_and_two_kinds_of_notes() {
 }
 
 #[test]
+fn reveal_leaves_out_a_hidden_section_with_the_slides_inside_it() {
+    let hidden = "<section data-visibility=\"hidden\"><section>b</section>\n<section>c</section>";
+    check(&format!("<section>a</section>{hidden}</section>\n<section>d</section>"), "a | d");
+}
+
+#[test]
+fn reveal_has_slides_in_script_templates() {
+    let slide = |text| {
+        format!(
+            "<section data-markdown>\n<script type=\"text/template\">\n{text}\n</script>\n</section>\n"
+        )
+    };
+    check(&(slide("# A\nNote: a") + &slide("b<script>c()</script>")), "A (a) | b");
+}
+
+#[test]
+fn declared_separators_are_regular_expressions() {
+    check(
+        "---\nnotesSeparator: '^[Ss]peaker:'\n---\nNote: a\nSpeaker: b\n---\nc",
+        "Note: a (b) | c",
+    );
+    check("---\nseparator: \"^\\\\n={3,}\\\\n\"\n---\na\n\n=====\nb\n\n---\nc", "a | b c");
+    check("---\nverticalSeparator: ^--\n---\na\n\n---\nb\n--\nc", "a | b | c");
+    check("---\nseparator: \\n\\n\\n\n---\na\n\nb\n\n\nc", "a b | c");
+}
+
+#[test]
+fn reveal_md_has_a_file_of_settings() {
+    let text = "---\nslides: true\n---\n# A\nSay: a\n\n---\n# B";
+    let files = files(&[("talk/a.md", text), ("reveal-md.json", r#"{"notesSeparator": "^Say:"}"#)]);
+    assert_eq!(words(&course::chapter("talk/a.md", &files).sections[0].notes), "a");
+}
+
+#[test]
+fn slidev_hides_a_slide_for_any_value_that_javascript_takes_for_true() {
+    let slides =
+        ["disabled: True", "hide: yes", "hide: false"].map(|it| format!("---\n{it}\n---\nb\n"));
+    check(&format!("{SLIDEV}a\n{}", slides.concat()), "a | b");
+    check(
+        "# A\n\n---\n\n```yaml\nhide: true\n```\nb\n\n---\n\n```yaml\nlayout: end\n```\nc",
+        "A | c",
+    );
+}
+
+/// Checks the setting that a deck's only warning names, above its first slide.
+#[track_caller]
+fn check_warning(text: &str, setting: &str) {
+    let chapter = chapter(text);
+    let [warning] = &chapter.omissions[..] else { panic!("{:?}", chapter.omissions) };
+    assert!(warning.contains(setting), "{warning}");
+    assert!(chapter.nodes[..chapter.sections[0].text.start].contains(&course::notice(warning)));
+}
+
+#[test]
+fn a_setting_that_may_hide_something_but_has_no_effect_gets_a_warning() {
+    check_warning("---\nnotesSeparator: '^(?=Say)'\n---\n# A", "notesSeparator");
+    check_warning(
+        "---\nslides: true\nplugin:\n  separator_notes: Say\n---\n# A",
+        "separator_notes",
+    );
+    check_warning(&format!("{MARP}<!-- _hide: true -->\n# A"), "_hide");
+    check_warning(&format!("{SLIDEV}# A\n---\nhidden: true\n---\n# B"), "hidden");
+    check_warning(
+        "<section data-markdown data-separator-notes=\"^Say\">a</section>",
+        "data-separator",
+    );
+    assert!(chapter(&format!("{SLIDEV}# A\n---\nhideInToc: true\n---\n# B")).omissions.is_empty());
+}
+
+#[test]
 fn remark_has_increments_templates_and_classes() {
     check(
         "class: center\n# A\n???\na\n--\nb .red[c [d]] `.e[0]`\n---\nexclude: true\nf",

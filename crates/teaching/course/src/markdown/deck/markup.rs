@@ -10,7 +10,7 @@ use crate::markdown::fence::indentation;
 use crate::markdown::html::{Arguments, is_html_element};
 
 const LAYOUT_ELEMENTS: &str =
-    "div p center section figure figcaption header footer main article template textarea";
+    "div p center section figure figcaption header footer main article template textarea script";
 const KEPT_ATTRIBUTES: &str = "src alt href width height style class";
 
 /// Rewrites the rows of one slide, or of its notes.

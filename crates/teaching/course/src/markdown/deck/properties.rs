@@ -36,7 +36,13 @@ impl<'a> Properties<'a> {
     }
 
     pub fn is_true(&self, keys: &str) -> bool {
-        self.get(keys) == Some("true")
+        self.get(keys).is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    }
+
+    /// Returns whether JavaScript takes a YAML value for true, as it does every string, even `no`.
+    pub fn is_truthy(&self, key: &str) -> bool {
+        let is_falsy = |value: &str| is_among(&value.to_lowercase(), "false null ~ 0");
+        self.get(key).is_some_and(|value| !value.is_empty() && !is_falsy(value))
     }
 }
 

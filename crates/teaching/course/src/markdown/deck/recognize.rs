@@ -5,7 +5,8 @@
 
 use super::markup::class_opening;
 use super::properties::{Properties, REMARK_PROPERTIES, directives, property};
-use super::rows::Row;
+use super::rows::{Marker, Row};
+use super::separators::Separators;
 use super::syntax::{Syntax, Tool, ends_in_paragraph};
 use crate::files::is_among;
 
@@ -31,6 +32,7 @@ pub(super) struct Recognition {
 pub(super) fn recognize(
     head: &Properties<'_>,
     rows: &[Row<'_>],
+    separators: Separators,
     path: &str,
 ) -> Option<Recognition> {
     if head.get("slides") == Some("false") {
@@ -44,7 +46,7 @@ pub(super) fn recognize(
     let tool = known.unwrap_or(if has_remark_notes { Tool::Remark } else { Tool::Reveal });
     let is_guess = known.is_none() && !head.is_true("slides");
 
-    let mut syntax = Syntax::new(tool, head, rows);
+    let mut syntax = Syntax::new(tool, head, rows, separators);
     if tool == Tool::Reveal && syntax.split(rows).len() == 1 {
         let gaps = rows.windows(4).filter(|it| {
             it[..3]
@@ -106,8 +108,10 @@ fn sign_in(row: &Row<'_>) -> Option<Tool> {
         directives(comment)
             .has("_class paginate _paginate headingDivider _backgroundColor _footer $theme $size")
     };
+    let is_section =
+        line.starts_with("<section data-markdown") || row.marker == Some(Marker::HiddenSection);
 
-    if !row.notes.is_empty() || row.comments.iter().any(is_for_reveal) {
+    if is_section || !row.notes.is_empty() || row.comments.iter().any(is_for_reveal) {
         Some(Tool::Reveal)
     } else if line.starts_with("![bg ") || row.comments.iter().any(is_for_marp) {
         Some(Tool::Marp)
@@ -119,6 +123,10 @@ fn sign_in(row: &Row<'_>) -> Option<Tool> {
 }
 
 fn sign_at_top(part: &[Row<'_>]) -> Option<Tool> {
+    if super::split_yaml_head(part).0.has("layout hide hideInToc disabled") {
+        return Some(Tool::Slidev);
+    }
+
     let lines = part.iter().skip_while(|row| row.is_blank());
     let top = Properties(lines.map_while(|row| property(row.prose())).collect());
     if matches!(top.get("layout"), Some("true" | "false")) {

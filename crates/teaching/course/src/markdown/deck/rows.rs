@@ -2,6 +2,7 @@
 //! of them, so that a separator inside any of these doesn't count.
 
 use crate::markdown::fence::{Fences, Line, indentation};
+use crate::markdown::html::Arguments;
 
 /// The longest tag or inline code.
 const SPAN_BYTES_MAX: usize = 1_000;
@@ -27,6 +28,19 @@ pub(super) struct Row<'a> {
     pub comments: Vec<&'a str>,
     /// The content of the elements for speaker notes that start in it.
     pub notes: Vec<&'a str>,
+    /// What it stands for, besides its text.
+    pub marker: Option<Marker>,
+}
+
+/// Something in the source that divides a deck for reveal.js.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Marker {
+    /// A declared separator of slides.
+    Separator,
+    /// The declared separator of speaker notes.
+    Notes,
+    /// A `<section>` that is hidden, with the slides inside it.
+    HiddenSection,
 }
 
 impl Row<'_> {
@@ -50,11 +64,39 @@ pub(super) fn rows(source: &str) -> Vec<Row<'_>> {
     let mut rows = Vec::new();
     let mut rest = source;
     while !rest.is_empty() {
-        let (row, after) = block(rest).unwrap_or_else(|| prose(rest));
+        let (row, after) =
+            hidden_section(rest).or_else(|| block(rest)).unwrap_or_else(|| prose(rest));
         rows.push(row);
         rest = after;
     }
     rows
+}
+
+/// Returns whether the attributes of a slide of reveal.js hide it.
+pub(super) fn is_hidden(attributes: &str) -> bool {
+    Arguments::parse(attributes).get(&["data-visibility"]) == Some("hidden")
+}
+
+/// Splits a hidden `<section>` off the start of a text. Without an end tag, it has the rest of the text.
+fn hidden_section(text: &str) -> Option<(Row<'_>, &str)> {
+    let text = &text[indentation(text).len()..];
+    if !is_hidden(tag(text)?.strip_prefix("<section")?.trim_end_matches('>')) {
+        return None;
+    }
+
+    let row = Row { marker: Some(Marker::HiddenSection), ..Row::default() };
+    let mut depth = 0;
+    for (position, _) in text.match_indices('<') {
+        if text[position..].starts_with("<section") {
+            depth += 1;
+        } else if let Some(after) = text[position..].strip_prefix("</section>") {
+            depth -= 1;
+            if depth == 0 {
+                return Some((row, after));
+            }
+        }
+    }
+    Some((row, ""))
 }
 
 /// Splits a block of code, or Pandoc's `::: notes`, off the start of a text.
@@ -126,6 +168,10 @@ fn prose(text: &str) -> (Row<'_>, &str) {
         if let Some(after) = rest.strip_prefix('\n') {
             return (row, after);
         }
+        // Each slide of reveal.js starts a row, even if several share a line.
+        if rest.starts_with("<section") && !row.is_blank() {
+            return (row, rest);
+        }
         if rest.starts_with("```") && row.text.ends_with('[') && code_span(rest) == "```" {
             return (row, rest);
         }
@@ -147,7 +193,8 @@ fn prose(text: &str) -> (Row<'_>, &str) {
 fn take_hidden<'a>(text: &'a str, row: &mut Row<'a>) -> Option<&'a str> {
     let (opening, closing) = HIDDEN.into_iter().find(|(opening, _)| text.starts_with(opening))?;
     let start = if opening == "<!--" { opening } else { tag(text)? };
-    if opening == "<aside" && !start.contains("notes") {
+    let is_slide_text = opening == "<script" && start.contains("text/template");
+    if is_slide_text || opening == "<aside" && !start.contains("notes") {
         return None;
     }
 

@@ -1,7 +1,8 @@
 //! Finds where a deck's slides and their speaker notes start.
 
 use super::properties::{Properties, directives};
-use super::rows::Row;
+use super::rows::{Marker, Row};
+use super::separators::Separators;
 use crate::files::is_among;
 
 /// The program that a deck was written for.
@@ -20,14 +21,16 @@ pub(super) struct Syntax {
     pub splits_at_gaps: bool,
     /// The levels of the headings that start a slide.
     pub heading_levels: Vec<usize>,
-    /// The separators that the front matter declares, without spaces.
-    horizontal: Option<String>,
-    vertical: Option<String>,
-    notes: Option<String>,
+    pub declared: Separators,
 }
 
 impl Syntax {
-    pub fn new(tool: Tool, head: &Properties<'_>, rows: &[Row<'_>]) -> Syntax {
+    pub fn new(
+        tool: Tool,
+        head: &Properties<'_>,
+        rows: &[Row<'_>],
+        declared: Separators,
+    ) -> Syntax {
         let mut comments = rows.iter().flat_map(|row| &row.comments);
         let divider = comments.find_map(|comment| directives(comment).get("headingDivider"));
         let divider = divider.or(head.get("headingDivider slide-level")).unwrap_or_default();
@@ -36,15 +39,7 @@ impl Syntax {
             Err(_) => (1..=6_usize).filter(|level| divider.contains(&level.to_string())).collect(),
         };
 
-        let declared = |key| head.get(key).map(literal).filter(|text| !text.is_empty());
-        Syntax {
-            tool,
-            splits_at_gaps: head.has("separator") && declared("separator").is_none(),
-            heading_levels,
-            horizontal: declared("separator").map(|text| text.replace(' ', "")),
-            vertical: declared("verticalSeparator").map(|text| text.replace(' ', "")),
-            notes: declared("notesSeparator"),
-        }
+        Syntax { tool, splits_at_gaps: false, heading_levels, declared }
     }
 
     /// Returns the rows between the separators. Some of the parts may be empty.
@@ -78,18 +73,21 @@ impl Syntax {
         match self.tool {
             Tool::Marp | Tool::Slidev => None,
             Tool::Remark => (line == "???").then_some(""),
-            Tool::Reveal => {
-                let mut markers =
-                    ["note:", "notes:", "speaker notes:"].into_iter().chain(self.notes.as_deref());
-                markers.find_map(|marker| {
-                    let (start, rest) = line.split_at_checked(marker.len())?;
-                    start.eq_ignore_ascii_case(marker).then_some(rest.trim_start())
-                })
+            Tool::Reveal if self.declared.notes.is_some() => {
+                (row.marker == Some(Marker::Notes)).then_some("")
             }
+            Tool::Reveal => ["note:", "notes:", "speaker notes:"].into_iter().find_map(|marker| {
+                let (start, rest) = line.split_at_checked(marker.len())?;
+                start.eq_ignore_ascii_case(marker).then_some(rest.trim_start())
+            }),
         }
     }
 
     fn is_separator(&self, row: &Row<'_>, above: &[Row<'_>]) -> bool {
+        if matches!(row.marker, Some(Marker::Separator | Marker::HiddenSection)) {
+            return true;
+        }
+
         let line = match row.comments[..] {
             [comment] if row.is_blank() => format!("<!--{}-->", comment.replace(' ', "")),
             _ if row.text.starts_with("  ") => return false,
@@ -106,13 +104,11 @@ impl Syntax {
 
     /// The page that loads a deck usually declares its separators, so the common ones all count.
     fn separates_reveal(&self, line: &str, above: &[Row<'_>]) -> bool {
-        if [self.horizontal.as_deref(), self.vertical.as_deref()].contains(&Some(line)) {
-            return true;
-        }
+        let Separators { horizontal, vertical, .. } = &self.declared;
         if line == "---" {
-            return self.horizontal.is_none();
+            return horizontal.is_none();
         }
-        if self.horizontal.is_some() && self.vertical.is_some() {
+        if horizontal.is_some() && vertical.is_some() {
             return false;
         }
 
@@ -151,13 +147,4 @@ pub(super) fn ends_in_paragraph(rows: &[Row<'_>]) -> bool {
 
     let mut paragraph = rows.iter().rev().take_while(is_text).peekable();
     paragraph.peek().is_some() && paragraph.all(is_plain)
-}
-
-/// Returns the text that a separator's regular expression matches, such as `---` for `^\r?\n---\r?\n$`.
-fn literal(pattern: &str) -> String {
-    let mut text = pattern.replace("\\\\", "\\");
-    for part in ["\\r?", "\\r", "\\n", "\\s*", "(|)", "^", "$", "\\"] {
-        text = text.replace(part, "");
-    }
-    text.trim().to_owned()
 }
