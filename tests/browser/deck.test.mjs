@@ -107,7 +107,34 @@ test("a slide joins the lines of its command, and its link opens at that command
 
   await page.locator("#present-more > summary").click();
   await page.locator("#link-scene").click();
-  await advanceUntil(page, async () => /#scene\/\d+\..+\/2$/.test(await page.evaluate(() => navigator.clipboard.readText())));
+  await advanceUntil(page, async () => /#scene\/\d+\..+\/3$/.test(await page.evaluate(() => navigator.clipboard.readText())));
+  assertQuiet(opened);
+});
+
+test("a repair stays for the next slide, until its step is reset", async () => {
+  const opened = await play();
+  const { page } = opened;
+  const slides = ["first", "second"].map((name) => `# Demo\n\`\`\`sh\nkubectl create configmap ${name} -n demo\n\`\`\`\n`);
+  await drop(page, { "demo.md": `---\nmarp: true\n---\n${slides.join("\n---\n")}` });
+  await press(page, "Present these notes");
+  await page.locator(".deck-slide[data-layout]").waitFor();
+  const error = page.getByText('namespaces "demo" not found');
+  await keys(page, "PageDown");
+  await advanceUntil(page, error);
+
+  await improvise(page, "kubectl create namespace demo");
+  await advanceUntil(page, page.getByText("namespace/demo created"));
+  assert.equal(await page.getByText("Next discards your changes").count(), 0);
+  await keys(page, "Escape", "PageDown", "PageDown");
+  await advanceUntil(page, page.getByText("configmap/second created"));
+
+  await keys(page, "PageUp", "PageUp");
+  await advanceUntil(page, page.getByText("namespace/demo created"));
+  await keys(page, "r");
+  await advanceUntil(page, error);
+  await keys(page, "PageDown", "PageDown");
+  await advanceUntil(page, page.locator(".present-last", { hasText: "configmap second" }));
+  await advanceUntil(page, error);
   assertQuiet(opened);
 });
 

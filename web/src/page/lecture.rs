@@ -40,6 +40,8 @@ pub struct Slide {
     pub scene: Option<usize>,
     /// The indexes of the steps of that scene that it plays. Empty for all of them.
     pub steps: Vec<usize>,
+    /// The step of the deck's commands after which a command that is typed on this slide runs.
+    pub last_commands: Option<SceneAddress>,
     /// The speaker notes: paragraphs, with code in backticks.
     pub notes: String,
     /// The text of a tutorial's section, which the room sees before the scene.
@@ -88,7 +90,7 @@ pub enum Move {
     NextSlide,
     /// Plays the previous slide's first step.
     PreviousSlide,
-    /// Plays the current stage again.
+    /// Plays the current stage again, without what the user has changed in its step.
     Reset,
     /// Plays a stage, which may belong to another lecture.
     To(Position),
@@ -250,8 +252,32 @@ impl LectureState {
         let Some(address) = self.address() else { return };
         self.request = Some(match movement {
             Move::Previous => SceneCommand::Restore(address),
+            Move::Reset => SceneCommand::Reset(address),
             _ => SceneCommand::Play(address),
         });
+    }
+
+    /// Gets a cluster ready for a command, if the room sees a text. `open` is the current run's stage.
+    pub(super) fn show_cluster(&mut self, open: Option<SceneAddress>) {
+        let Some(slide) = self.text_slide() else { return };
+        if slide.scene.is_some() {
+            return self.go(Move::Next);
+        }
+
+        let Some(address) = slide.last_commands else { return };
+        let step = self.scenes.get(address.scene).and_then(|scene| scene.steps.get(address.step));
+        let stage = step.map_or(0, |step| step.stages.len().saturating_sub(1));
+        let end = SceneAddress { stage, ..address };
+        if open != Some(end) {
+            self.request = Some(SceneCommand::Restore(end));
+        }
+    }
+
+    /// Discards what was typed below a text, which belongs to the `open` stage.
+    pub(super) fn reset_below_text(&mut self, open: Option<SceneAddress>) {
+        if self.text_slide().is_some() {
+            self.request = open.map(SceneCommand::Reset);
+        }
     }
 
     /// Presents a tutorial's notes in place of the built-in slides.
@@ -289,8 +315,8 @@ impl LectureState {
 
     /// Handles the worker's report that it has opened a stage.
     pub(super) fn opened(&mut self, address: SceneAddress) {
-        match self.request {
-            Some(SceneCommand::Play(wanted) | SceneCommand::Restore(wanted)) => {
+        match self.request.and_then(SceneCommand::address) {
+            Some(wanted) => {
                 // After quick key presses, the worker first reports the stages in between.
                 if wanted == address {
                     self.request = None;
@@ -342,7 +368,15 @@ impl Page {
     pub fn prepared_stage(&self) -> Option<&StageOutline> {
         let is_changed =
             self.activity.scene()?.status.is_improvised || self.run.time.look().is_some();
-        self.lecture().filter(|lecture| !is_changed || lecture.request.is_some())?.stage()
+        let lecture = self.lecture().filter(|lecture| !is_changed || lecture.request.is_some())?;
+        lecture.stage().filter(|stage| !stage.shows_summary)
+    }
+
+    /// Returns whether the open scene keeps the user's changes when they go on.
+    pub fn is_scene_live(&self) -> bool {
+        let scenes = &self.present.lecture.scenes;
+        let open = self.activity.scene().and_then(|open| scenes.get(open.address.scene));
+        open.is_some_and(|scene| scene.is_live)
     }
 
     /// Enters the lecture, for a run that plays this stage.
@@ -472,6 +506,22 @@ mod tests {
         lecture.go(Move::Previous);
         lecture.go(Move::Previous);
         assert!(lecture.text_slide().is_some());
+    }
+
+    #[test]
+    fn a_command_below_a_text_gets_the_cluster_of_the_slides_before_it() {
+        let text = vec![protocol::TextNode::Text("Mine".into())];
+        let slides = vec![Slide { last_commands: Some(address(1, 2)), text, ..Slide::default() }];
+        let mut lecture = lecture();
+        lecture.use_notes(Rc::new(Deck { slides, ..Deck::default() }), Position::default());
+
+        lecture.show_cluster(Some(address(1, 2)));
+        assert_eq!(lecture.request, None);
+        lecture.show_cluster(Some(address(0, 1)));
+        assert_eq!(lecture.request, Some(SceneCommand::Restore(address(1, 2))));
+
+        lecture.reset_below_text(Some(address(1, 2)));
+        assert_eq!(lecture.request, Some(SceneCommand::Reset(address(1, 2))));
     }
 
     #[test]

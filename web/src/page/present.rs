@@ -67,7 +67,7 @@ pub enum Overlay {
 pub enum PresentAction {
     /// Moves through the lecture.
     Move(Move),
-    /// Goes on to the slide's cluster, if its text covers one.
+    /// Goes on to the slide's first step, or else opens the deck's cluster below its text.
     ShowCluster,
     /// Picks the choice with this index for the scene's question.
     Pick(usize),
@@ -115,6 +115,7 @@ impl Page {
     }
 
     pub(super) fn apply_present(&mut self, action: PresentAction) {
+        let open = self.activity.scene().map(|scene| scene.address);
         match action {
             PresentAction::Move(movement)
                 if self.lecture().is_some() && !self.navigation.is_opening() =>
@@ -123,16 +124,15 @@ impl Page {
                 // A slide's text opens no stage, which would close them.
                 self.present.close_panels();
                 self.present.lecture.go(movement);
+                if movement == Move::Reset {
+                    self.present.lecture.reset_below_text(open);
+                }
                 self.record_slide();
             }
             PresentAction::Move(_) => {}
             PresentAction::Route(route) => self.present.lecture.route = route,
             PresentAction::NotesWindow(is_open) => self.present.has_notes_window = is_open,
-            PresentAction::ShowCluster => {
-                if self.present.lecture.text_slide().is_some_and(|slide| slide.scene.is_some()) {
-                    self.present.lecture.go(Move::Next);
-                }
-            }
+            PresentAction::ShowCluster => self.present.lecture.show_cluster(open),
             PresentAction::Pick(choice) => self.present.lecture.pick(choice),
             PresentAction::Still(Some(still)) => self.continue_from(still),
             PresentAction::Still(None) => self.present.still = None,

@@ -122,13 +122,16 @@ impl fmt::Display for SceneAddress {
     }
 }
 
-/// A command for the lecture. Opening a stage discards all changes that the user made.
+/// A command for the lecture. Opening a stage discards the user's changes, unless their scene
+/// [is live](SceneOutline::is_live).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SceneCommand {
     /// Plays a stage from its start.
     Play(SceneAddress),
     /// Opens a stage at its end.
     Restore(SceneAddress),
+    /// Like `Play`, but also discards the changes that a live scene has kept in this stage's step.
+    Reset(SceneAddress),
     /// Starts the task of the scene with this index, or starts it again. The clock keeps running.
     Task(usize),
     /// Like `Task`, but continues where the user left the task, if they had begun it.
@@ -140,6 +143,18 @@ pub enum SceneCommand {
     File(usize),
     /// Has the worker prepare each next scene from now on, because the whole page is downloaded.
     Preload,
+}
+
+impl SceneCommand {
+    /// Returns the stage that the command opens, if it names one.
+    pub fn address(self) -> Option<SceneAddress> {
+        match self {
+            SceneCommand::Play(address)
+            | SceneCommand::Restore(address)
+            | SceneCommand::Reset(address) => Some(address),
+            _ => None,
+        }
+    }
 }
 
 /// A message about the lecture.
@@ -232,6 +247,8 @@ pub struct SceneOutline {
     pub link: String,
     /// Why the file is invalid, or empty. An invalid scene has one step with one empty stage.
     pub error: String,
+    /// Whether the user's changes become part of the stage in which they are made.
+    pub is_live: bool,
     /// The steps.
     pub steps: Vec<StepOutline>,
 }

@@ -266,6 +266,13 @@ impl TerminalContext<'_> {
         }
     }
 
+    /// Repeats an input that a live scene has recorded, other than a command line.
+    pub fn enter_for_scene(&mut self, input: Input) {
+        self.run.finish_instant();
+        self.enter(input, None);
+        self.route_output();
+    }
+
     /// Interrupts a scene's latest command.
     pub fn interrupt_for_scene(&mut self) {
         self.run.finish_instant();

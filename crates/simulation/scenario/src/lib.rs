@@ -67,9 +67,9 @@ pub use read::{Invalid, Problem};
 pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{
-    Chapter, Interrupt, Scene, SceneField, SceneMistake, ScenePlace, SceneSourceMap, SceneStep,
-    SceneTask, SceneTimer, Skip, StepFuture, StepFutures, StepReport, TaskAttempt, Timing,
-    is_query, is_scene, plain_sentence, within_scene_limits, without_change,
+    Chapter, Interrupt, Recording, Scene, SceneField, SceneMistake, ScenePlace, SceneSourceMap,
+    SceneStep, SceneTask, SceneTimer, Skip, StepFuture, StepFutures, StepReport, TaskAttempt,
+    Timing, is_query, is_scene, plain_sentence, within_scene_limits, without_change,
 };
 pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{

@@ -2,11 +2,13 @@
 //!
 //! A scene is a scenario file with a `scene` section. Each of its stages has a timeline and a
 //! duration, so a stage always starts at the same time and in the same state. [`SceneTimer`]
-//! measures the times that the file leaves out.
+//! measures the times that the file leaves out. In a live scene, it also [records](Recording) what the
+//! lecturer adds to a stage, and the later stages start from there.
 
 mod chapter;
 mod commands;
 mod excerpt;
+mod fitting_view;
 mod futures;
 mod limits;
 mod section;
@@ -35,7 +37,7 @@ pub(crate) use section::Section;
 pub use source_map::{SceneField, SceneMistake, ScenePlace, SceneSourceMap};
 pub use stage::plain_sentence;
 pub use task::{SceneTask, TaskAttempt};
-pub use timing::SceneTimer;
+pub use timing::{Recording, SceneTimer};
 pub use verify::StepReport;
 
 /// The name of the section that a scene adds to a scenario file.
@@ -85,6 +87,8 @@ pub struct SceneStep {
     pub checks: Vec<Check>,
     /// The chapter's text for this stage as it was written, or empty. See [`Scene::passage`].
     pub passage: String,
+    /// What the stage plays in place of `timeline` and `interrupts`, if the lecturer has added to it.
+    pub recording: Option<Recording>,
 }
 
 /// Which of a step's times are known.
@@ -240,6 +244,9 @@ impl Scene {
     fn log_of(&self, index: usize) -> Vec<Entry> {
         let start = self.start_of(index);
         let step = &self.steps[index];
+        if let Some(recording) = &step.recording {
+            return recording.log_from(start);
+        }
 
         let mut log = Vec::new();
         for event in &step.timeline {

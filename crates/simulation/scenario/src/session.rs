@@ -2,8 +2,8 @@
 
 mod callouts;
 mod choices;
-mod display;
-mod mentions;
+pub(crate) mod display;
+pub(crate) mod mentions;
 mod progress;
 mod render;
 mod skip_record;

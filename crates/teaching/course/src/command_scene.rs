@@ -1,35 +1,40 @@
-//! Writes the commands on a chapter's slides as one scene file, with a step for each slide and a stage
-//! for each command. So the cluster carries over, and a slide starts alike however it's reached.
+//! Writes the commands on a chapter's slides as one live scene, with a step for each slide and a stage
+//! for each command. The scene itself chooses the diagrams, and keeps what the lecturer types.
+
+mod files;
+mod manifests;
 
 use api::Json;
-use base::BTreeMap;
-use base::shell_lines::joined_lines;
 use base::words::{excerpt, shell_quote};
+use base::{BTreeMap, BTreeSet};
+use cluster::Invocation;
 use i18n::t;
-use protocol::{TextElement, TextNode, YamlToken};
-use scenario::{STARTER_BYTES_MAX, STARTER_FILES_MAX, Scene, is_relative_path};
+use protocol::{ChapterSection, CommandBlock, TextElement, TextNode, YamlToken, shell_word};
 
 use crate::Chapter;
 use crate::check::command_kind::{NETWORK_CLIENTS, has_word, is_dispensable, needs_cloud};
 use crate::commands::{self, Interaction};
-use crate::files::{FileIndex, Files, ancestors, has_extension, is_among, is_markdown, join};
+use crate::files::{FileIndex, Files, ancestors, is_among};
 use crate::here_document::write_file;
+use files::{below, copy_files, needed_files};
+pub(crate) use manifests::DeckCommands;
+use manifests::OwnManifest;
 
 /// The fields of a scenario file that describe its cluster.
 const CLUSTER_FIELDS: &str =
-    "apiVersion cluster seed opens timeline manifests files images outside view";
+    "apiVersion cluster seed opens timeline manifests files images outside";
 /// Programs that work with the cluster or its images.
 const CLUSTER_TOOLS: &str =
-    "kubectl k helm kustomize kubens minikube docker podman crictl etcdctl ssh";
-/// Commands and redirections whose effect a later slide may need.
-const PREPARATIONS: &str = "cd mkdir cp mv sed export alias source openssl tee > >>";
-/// The most of a command that its sentence repeats.
+    "kubectl helm kustomize kubens minikube kind k3d docker podman crictl etcdctl ssh watch";
+/// Programs whose effect a later slide may need.
+const PREPARATIONS: &str = "cd mkdir cp mv sed export alias source openssl tee";
+/// The API groups of the files that configure a new cluster.
+const CONFIGURATION_GROUPS: [&str; 2] = ["kind.x-k8s.io/", "k3d.io/"];
+/// The longest sentence of a stage.
 const SENTENCE_CHARS_MAX: usize = 160;
 /// The most words of a command that name its step, and the length of the longest.
 const NAME_WORDS_MAX: usize = 3;
 const NAME_WORD_BYTES_MAX: usize = 12;
-/// Files that a command doesn't need just because it names their folder.
-const MEDIA: [&str; 9] = ["png", "jpg", "jpeg", "gif", "svg", "webp", "pdf", "mp4", "zip"];
 
 /// The scene that runs a chapter's commands.
 pub struct CommandScene {
@@ -40,6 +45,8 @@ pub struct CommandScene {
 }
 
 /// Returns the scene of a chapter's commands. `scenario` is the file of the cluster to run them on.
+///
+/// The first step runs nothing. It keeps what the lecturer types before the first slide with a command.
 pub fn command_scene(chapter: &Chapter, files: &dyn Files, scenario: &str) -> CommandScene {
     let mut file = crate::front_matter::parse_yaml(scenario).unwrap_or_else(Json::object);
     // The reader's run may have begun as a lesson, of which only the cluster matters.
@@ -65,26 +72,31 @@ pub fn command_scene(chapter: &Chapter, files: &dyn Files, scenario: &str) -> Co
         first.setup = setup;
     }
 
-    let steps = slides.iter().map(|stages| {
-        let mut step = Json::object();
-        step.set("name", step_name(stages));
-        step.set("text", t!("course-scene-commands-text"));
-        step.set("stages", stages.iter().map(|stage| stage.to_json(&copied)).collect::<Json>());
-        step
-    });
-    file.entry("scene").set("steps", steps.collect::<Json>());
-    file.entry("metadata").set("title", chapter.title.as_str());
-    if file.get("view").is_none() {
-        file.entry("view").set("diagram", "application");
+    let start = Json::from_iter([Json::object()]);
+    let mut steps = vec![step(t!("course-scene-start"), t!("course-scene-start-text"), start)];
+    for stages in &slides {
+        let list = stages.iter().map(|stage| stage.to_json(&copied)).collect();
+        steps.push(step(&step_name(stages), t!("course-scene-commands-text"), list));
     }
+    file.entry("scene").set("live", true);
+    file.entry("scene").set("steps", steps);
+    file.entry("metadata").set("title", chapter.title.as_str());
     CommandScene { text: manifest::to_yaml(&file), wanted: index.wanted() }
+}
+
+fn step(name: &str, text: &str, stages: Json) -> Json {
+    let mut step = Json::object();
+    step.set("name", name);
+    step.set("text", text);
+    step.set("stages", stages);
+    step
 }
 
 /// Names a step after the start of its first command, such as `kubectl get pods`.
 ///
 /// The slide's heading isn't used, because a link to the scene has none of the slides' text.
 fn step_name(stages: &[Stage<'_>]) -> String {
-    let words = stages.first().map(|stage| commands::words(stage.command)).unwrap_or_default();
+    let words = stages.first().map(|stage| commands::words(&stage.command)).unwrap_or_default();
     let is_plain = |word: &&str| {
         word.len() <= NAME_WORD_BYTES_MAX && word.bytes().all(|byte| byte.is_ascii_lowercase())
     };
@@ -94,7 +106,7 @@ fn step_name(stages: &[Stage<'_>]) -> String {
 }
 
 /// Returns whether a section's text has a command that is worth a press.
-pub(crate) fn has_stages(nodes: &[TextNode]) -> bool {
+pub(crate) fn has_commands(nodes: &[TextNode]) -> bool {
     visible_blocks(nodes).into_iter().any(|node| match node {
         TextNode::Commands(block) => {
             unattended(&commands::split(&block.script)).any(concerns_cluster)
@@ -103,66 +115,69 @@ pub(crate) fn has_stages(nodes: &[TextNode]) -> bool {
     })
 }
 
+/// Returns whether the text of the section with this index has a manifest that is worth a press.
+pub(crate) fn has_own_manifest(nodes: &[TextNode], index: usize, deck: &DeckCommands<'_>) -> bool {
+    visible_blocks(nodes).into_iter().any(|node| deck.own_manifest(node, index).is_some())
+}
+
 /// One press.
+#[derive(Default)]
 struct Stage<'a> {
     /// The commands that save the files shown since the last stage.
     setup: Vec<String>,
-    command: &'a str,
+    command: String,
+    /// What the room reads in place of the diagram's summary.
+    sentence: Option<String>,
     /// The course's files that the command names, by themselves or by their folder.
     files: Vec<&'a str>,
-    /// A name that the slide shows, and the path that replaces it in the command.
-    found_file: Option<&'a (String, String)>,
 }
 
 impl Stage<'_> {
     fn to_json(&self, copied: &[&str]) -> Json {
+        let mut stage = Json::object();
         let left_out = self.files.iter().copied().find(|path| !copied.contains(path));
-        let sentence = match (left_out, self.found_file) {
-            (Some(path), _) => t!("course-scene-file-left-out", path),
-            (None, Some((name, path))) => t!("course-scene-found-file", name, path),
-            (None, None) => joined_lines(self.command),
-        };
-        let words: Vec<&str> =
-            sentence.lines().next().unwrap_or_default().split_whitespace().collect();
-        let sentence = excerpt(&scenario::plain_sentence(&words.join(" ")), SENTENCE_CHARS_MAX);
+        let warning = left_out.map(|path| t!("course-scene-file-left-out", path));
+        if let Some(sentence) = warning.as_ref().or(self.sentence.as_ref()) {
+            stage.set("text", excerpt(&scenario::plain_sentence(sentence), SENTENCE_CHARS_MAX));
+        }
 
         let mut run = Vec::new();
         if !self.setup.is_empty() {
             run.push(Json::from(self.setup.join("\n")));
         }
-        run.push(Json::from(self.command));
-
-        let mut stage = Json::object();
-        stage.set("text", sentence);
+        run.push(Json::from(self.command.as_str()));
         stage.set("run", run);
+        stage.set("output", true);
+
         // A fixed duration leaves the command running, for the later ones that use its port.
-        if commands::interaction(self.command) == Some(Interaction::Tunnel) {
+        if commands::interaction(&self.command) == Some(Interaction::Tunnel) {
             stage.set("duration", "3s");
         }
         stage
     }
 }
 
-/// Returns the stages of each slide that has commands.
-fn slides(chapter: &Chapter) -> Vec<Vec<Stage<'_>>> {
+/// Returns the stages of each slide that has a step.
+fn slides<'a>(chapter: &Chapter) -> Vec<Vec<Stage<'a>>> {
+    let deck = DeckCommands::read(&chapter.nodes, &chapter.sections);
+    let mut shown = ShownYaml::default();
     let mut slides = Vec::new();
-    let mut unsaved: BTreeMap<&str, String> = BTreeMap::new();
-    for section in &chapter.sections {
+
+    for (index, section) in chapter.sections.iter().enumerate() {
         let mut stages = Vec::new();
         for node in visible_blocks(&chapter.nodes[section.text.clone()]) {
+            if plays_manifests(section)
+                && let Some(manifest) = deck.own_manifest(node, index)
+            {
+                stages.push(shown.manifest_stage(manifest));
+            }
+
             match node {
-                TextNode::Yaml { tokens, file_name: Some(name), .. } => {
-                    unsaved.insert(name, write_file(name, &YamlToken::file_text(tokens)));
+                TextNode::Yaml { tokens, file_name, .. } => {
+                    shown.add(file_name.as_deref(), &YamlToken::file_text(tokens));
                 }
                 TextNode::Commands(block) if section.command_step.is_some() => {
-                    for command in unattended(&block.commands) {
-                        let setup = std::mem::take(&mut unsaved).into_values().collect();
-                        let found_file = block
-                            .found_files
-                            .iter()
-                            .find(|(_, path)| command.contains(path.as_str()));
-                        stages.push(Stage { setup, command, files: Vec::new(), found_file });
-                    }
+                    stages.extend(unattended(&block.commands).map(|it| shown.stage(it, block)));
                 }
                 _ => {}
             }
@@ -172,6 +187,72 @@ fn slides(chapter: &Chapter) -> Vec<Vec<Stage<'_>>> {
         }
     }
     slides
+}
+
+fn plays_manifests(section: &ChapterSection) -> bool {
+    section.is_slide && section.command_step.is_some() && !section.plays_scene
+}
+
+/// The YAML that the slides have shown so far.
+#[derive(Default)]
+struct ShownYaml {
+    /// The commands that write the named files which no stage has saved yet, by name.
+    unsaved: BTreeMap<String, String>,
+    /// The latest configuration of a cluster that has no name.
+    configuration: Option<String>,
+    /// The stems of the manifests that have been applied.
+    applied: BTreeSet<String>,
+}
+
+impl ShownYaml {
+    fn add(&mut self, name: Option<&str>, text: &str) {
+        if let Some(name) = name {
+            self.unsaved.insert(name.into(), write_file(name, text));
+        } else if CONFIGURATION_GROUPS.iter().any(|group| text.contains(group)) {
+            self.configuration = Some(text.into());
+        }
+    }
+
+    /// Returns the stage for a command of a block, which first saves the files above it.
+    fn stage<'a>(&mut self, command: &str, block: &CommandBlock) -> Stage<'a> {
+        let words = command.split([' ', '=']);
+        if let Some(name) = words.skip_while(|word| *word != "--config").nth(1)
+            && let Some(text) = self.configuration.take()
+        {
+            self.add(Some(name), &text);
+        }
+
+        let found_file = block.found_files.iter().find(|(_, path)| command.contains(path.as_str()));
+        let sentence = match found_file {
+            Some((name, path)) => Some(t!("course-scene-found-file", name, path)),
+            None => comment_on(command, &block.script),
+        };
+        let setup = std::mem::take(&mut self.unsaved).into_values().collect();
+        Stage { setup, command: command.into(), sentence, files: Vec::new() }
+    }
+
+    /// Returns the stage that applies a manifest. Slides often show several versions of one Pod.
+    fn manifest_stage<'a>(&mut self, manifest: OwnManifest) -> Stage<'a> {
+        let name = format!("{}.yaml", manifest.stem);
+        let is_repeated = !self.applied.insert(manifest.stem);
+        let verb = if is_repeated && manifest.is_immutable { "replace --force" } else { "apply" };
+
+        Stage {
+            setup: vec![write_file(&name, &manifest.text)],
+            command: format!("kubectl {verb} -f {}", shell_word(&name)),
+            ..Stage::default()
+        }
+    }
+}
+
+/// Returns the author's comment on the line above a command, unless that is a disabled command.
+fn comment_on(command: &str, script: &str) -> Option<String> {
+    let first_line = command.lines().next()?.trim();
+    let lines: Vec<&str> = script.lines().map(str::trim).collect();
+    let above = lines.windows(2).find(|pair| pair[1] == first_line)?[0];
+
+    let comment = above.strip_prefix("# ")?.trim();
+    (!commands::is_command(comment)).then(|| comment.into())
 }
 
 /// Returns the commands and files of a text, without those that are collapsed, such as a solution.
@@ -200,107 +281,28 @@ fn unattended(block: &[String]) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Returns whether a command sets up a computer or a cluster, which the slides have already.
+/// Returns whether a command sets up a computer, or needs a cloud account.
 fn is_installation(command: &str) -> bool {
     let words = commands::words(command);
     match words[..] {
         ["kubectl" | "k", ..] => false,
-        ["git", "clone", ..] | ["minikube", "start", ..] => true,
-        ["kind", "create", ..] | ["k3d", "cluster", "create", ..] => true,
+        ["git", "clone", ..] => true,
         _ => is_dispensable(&words) || needs_cloud(command),
     }
 }
 
 /// Returns whether a command uses the cluster, or prepares a variable or a file for one that does.
 fn concerns_cluster(command: &str) -> bool {
-    let is_assignment = commands::words(command).is_empty();
-    let words: Vec<&str> =
-        command.split(|c: char| c.is_whitespace() || "(|;".contains(c)).collect();
+    let words = commands::words(command);
+    let is_concerned = |call: &Invocation| {
+        let lists = [CLUSTER_TOOLS, NETWORK_CLIENTS, PREPARATIONS];
+        lists.iter().any(|list| is_among(&call.program, list))
+    };
+
+    let is_assignment = words.is_empty();
     is_assignment
         || command.starts_with("./")
         || command.contains("<<")
-        || [CLUSTER_TOOLS, NETWORK_CLIENTS, PREPARATIONS]
-            .into_iter()
-            .any(|list| has_word(&words, list))
-}
-
-/// Notes which files each command names. Returns them all, and then the others in the folders that the
-/// commands enter or build on.
-fn needed_files<'a>(
-    slides: &mut [Vec<Stage<'a>>],
-    folder: &str,
-    index: &FileIndex<'a>,
-) -> Vec<&'a str> {
-    let inside = |folder: &str| {
-        let paths = index.below(folder).iter().copied();
-        let is_hidden = |path: &str| path.split('/').any(|part| part.starts_with('.'));
-        let inputs = paths
-            .filter(|path| !is_markdown(path) && !has_extension(path, &MEDIA) && !is_hidden(path));
-        inputs.take(STARTER_FILES_MAX + 1).collect::<Vec<&'a str>>()
-    };
-
-    let mut folder = folder.to_owned();
-    let mut named: Vec<&'a str> = Vec::new();
-    let mut nearby: Vec<&'a str> = Vec::new();
-    for stage in slides.iter_mut().flatten() {
-        let words = stage.command.split(|c: char| c.is_whitespace() || "='\",;<@()".contains(c));
-        let mut previous = "";
-        for word in words.filter(|word| !word.is_empty()) {
-            let before = std::mem::replace(&mut previous, word);
-            let Some(path) = join(&folder, word).filter(|_| !word.starts_with('/')) else {
-                continue;
-            };
-
-            if before == "cd" {
-                nearby.extend(inside(&path));
-                folder = path;
-            } else if let Ok(position) =
-                index.paths().binary_search_by(|known| (*known).cmp(path.as_str()))
-            {
-                stage.files.push(index.paths()[position]);
-            } else if is_among(before, "-f --filename") && index.has_folder(&path) {
-                stage.files.extend(inside(&path));
-            } else if is_among(before, "-k --kustomize kustomize") {
-                stage.files.extend(inside(&path));
-                // An overlay usually builds on `../base` or `../../base`.
-                nearby.extend(ancestors(&path).take(2).flat_map(&inside));
-            } else if let Some((prefix, _)) = path.split_once('*') {
-                nearby.extend(inside(crate::files::parent(prefix)));
-            } else {
-                nearby.extend(inside(&path));
-            }
-        }
-        named.extend(&stage.files);
-    }
-
-    let mut seen = base::BTreeSet::new();
-    named.into_iter().chain(nearby).filter(|path| seen.insert(*path)).collect()
-}
-
-/// Adds as many files to a scene as it can hold, and returns their paths.
-fn copy_files<'a>(
-    paths: &[&'a str],
-    home: &str,
-    index: &FileIndex<'_>,
-    scene: &mut Json,
-) -> Vec<&'a str> {
-    let present = scene.get("files").map_or(0, |files| files.fields().len());
-    let mut bytes_left = Scene::BYTES_MAX / 2;
-    let mut copied = Vec::new();
-    for &path in paths.iter().take(STARTER_FILES_MAX.saturating_sub(present)) {
-        if let Some(name) = below(home, path).filter(|name| is_relative_path(name))
-            && let Some(text) = index.require(path)
-            && text.len() <= STARTER_BYTES_MAX.min(bytes_left)
-        {
-            bytes_left -= text.len();
-            scene.entry("files").set(name, text);
-            copied.push(path);
-        }
-    }
-    copied
-}
-
-/// Returns a path relative to a folder that contains it.
-fn below<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
-    if folder.is_empty() { Some(path) } else { path.strip_prefix(folder)?.strip_prefix('/') }
+        || has_word(&words, "> >>")
+        || Invocation::all_in(command).iter().any(is_concerned)
 }

@@ -10,8 +10,9 @@ use base::BTreeMap;
 use protocol::{ChapterScene, ChapterSection, FIRST_OWN_SCENE, TextNode};
 
 use crate::chapter::notice;
+use crate::command_scene::{DeckCommands, has_commands, has_own_manifest};
 use crate::files::FileIndex;
-use crate::{command_scene, lecture};
+use crate::lecture;
 use divide::divide;
 use heading::{CLUSTER, Matcher, Parent, is_component};
 pub(crate) use request::SceneRequest;
@@ -61,18 +62,33 @@ pub(crate) fn sections(
     let matcher = Matcher::new();
     match_headings(&mut sections, &matcher, requests, lecture::is_copy(source.text));
 
-    let with_commands = sections.iter_mut().filter(|section| {
-        !requests.get(&section.anchor).is_some_and(SceneRequest::is_none)
-            && !section.is_text_private
-            && command_scene::has_stages(&nodes[section.text.clone()])
-    });
-    for (step, section) in with_commands.enumerate() {
-        section.command_step = Some(step);
-    }
-
+    assign_command_steps(&mut sections, nodes, requests);
     playlist::assign_steps(&mut sections, requests);
     inherit_scenes(&mut sections, &matcher, title, requests);
     (sections, scenes)
+}
+
+/// Numbers the sections that have a step in the scene of the chapter's commands, whose step 0 is its own.
+fn assign_command_steps(
+    sections: &mut [ChapterSection],
+    nodes: &[TextNode],
+    requests: &SceneNames,
+) {
+    let deck = DeckCommands::read(nodes, sections);
+    let mut step = 0;
+    for (index, section) in sections.iter_mut().enumerate() {
+        let request = requests.get(&section.anchor);
+        if section.is_text_private || request.is_some_and(SceneRequest::is_none) {
+            continue;
+        }
+
+        let text = &nodes[section.text.clone()];
+        let plays_manifests = section.is_slide && request.is_none();
+        if has_commands(text) || plays_manifests && has_own_manifest(text, index, &deck) {
+            step += 1;
+            section.command_step = Some(step);
+        }
+    }
 }
 
 /// Adds a section for a scene that is asked for above the first heading, without any text.
@@ -206,7 +222,8 @@ fn inherit_scenes(
     for index in 0..sections.len() {
         let (earlier, later) = sections.split_at_mut(index);
         let section = &mut later[0];
-        if section.text.is_empty() || section.has_commands || has_topic(section) {
+        let has_commands = section.has_commands || section.command_step.is_some();
+        if section.text.is_empty() || has_commands || has_topic(section) {
             continue;
         }
 

@@ -27,7 +27,7 @@ pub fn warning(page: &Page) -> Option<String> {
         return has_ended.then(|| text.into());
     };
     // During Follow, Next goes to the next hop.
-    if lecture.request.is_some() || page.run.time.story().is_some() {
+    if lecture.request.is_some() || page.run.time.story().is_some() || page.is_scene_live() {
         return None;
     }
     if status.is_improvised {

@@ -53,7 +53,14 @@ pub(super) fn start_link(scene: Option<usize>) -> String {
 fn deck(state: &TutorialState) -> Deck {
     let sections = &state.text.sections;
     let nodes = state.text.nodes.as_deref().unwrap_or_default();
+    // The first step of the commands' scene has none, and stands for the cluster before them.
+    let mut last_commands =
+        state.command_scene.as_ref().map(|_| SceneAddress::start_of(command_scene(state)));
     let slide = |section: &ChapterSection| {
+        if let (Some(address), Some(step)) = (&mut last_commands, section.command_step) {
+            address.step = step;
+        }
+
         let mut text = nodes[section.text.clone()].to_vec();
         let mut speaker_notes = section.notes.clone();
         if section.is_text_private {
@@ -73,6 +80,7 @@ fn deck(state: &TutorialState) -> Deck {
             title: section.title.clone(),
             scene,
             steps,
+            last_commands,
             text,
             is_slide: section.is_slide || is_divider,
             speaker_notes,
@@ -101,10 +109,15 @@ fn played(state: &TutorialState, section: &ChapterSection) -> (Option<usize>, Ve
     } else if section.plays_scene {
         (section.scene, section.steps.clone())
     } else if let Some(step) = section.command_step {
-        (Some(FIRST_OWN_SCENE + state.scene_files.len()), vec![step])
+        (Some(command_scene(state)), vec![step])
     } else {
         (None, Vec::new())
     }
+}
+
+/// Returns the index of the scene that runs the slides' commands, which follows the chapter's own.
+fn command_scene(state: &TutorialState) -> usize {
+    FIRST_OWN_SCENE + state.scene_files.len()
 }
 
 fn current_slide(state: &TutorialState) -> usize {

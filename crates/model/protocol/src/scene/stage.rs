@@ -9,6 +9,8 @@ use crate::{CardSpace, Micros, StageCard};
 pub struct StageOutline {
     /// The sentence shown above the diagram.
     pub sentence: Vec<Phrase>,
+    /// Whether the room sees the diagram's summary instead, and only the notes have the sentence.
+    pub shows_summary: bool,
     /// The parts that keep their color, besides those that the sentence names.
     pub show: Vec<PartSelector>,
     /// The parts that aren't drawn.

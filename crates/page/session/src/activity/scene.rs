@@ -2,12 +2,13 @@
 //!
 //! The clock stops at the end of each stage, and the next stage continues the same run. After a jump
 //! or an improvisation, a new run replays the earlier commands. So a stage starts in the same state
-//! however it's reached.
+//! however it's reached. In a [live] scene, those commands include the improvised ones.
 
 #[cfg(test)]
 mod file_tests;
 mod library;
 mod link;
+mod live;
 mod player;
 mod preload;
 pub(crate) mod recording;
@@ -15,7 +16,7 @@ mod task;
 #[cfg(test)]
 mod tests;
 
-use base::Str;
+use base::{Instant, Str};
 use i18n::t;
 use protocol::{
     FIRST_OWN_SCENE, Message, SCENES, SceneAddress, SceneCommand, SceneMessage, Speed, Start,
@@ -55,6 +56,8 @@ pub(crate) enum SceneChange {
     /// The current run plays another stage, at this speed. Without one, it skips to the end of its stage.
     Continued(Option<Speed>),
     NewRun(Box<SceneRun>),
+    /// The command has to be handled again, once the live cluster has skipped to this time.
+    After(Instant),
 }
 
 impl SceneRun {
@@ -103,6 +106,15 @@ impl Lecture {
         if let Some((run, player)) = &open {
             self.remember_task(run, player);
         }
+        if let (Some((run, player)), Some(_)) = (&mut open, command.address())
+            && self.has_changes_to_keep(run, player)
+        {
+            // A recording must have all of the stage's own commands.
+            if run.live().now() < player.end || run.is_fast_forwarding() {
+                return Ok(SceneChange::After(player.end));
+            }
+            self.keep_changes(run, player);
+        }
 
         match command {
             SceneCommand::Outline(scene) => self.send_outline_with(scene, out),
@@ -113,6 +125,10 @@ impl Lecture {
                     self.left_task = None;
                 }
                 return Ok(SceneChange::NewRun(Box::new(self.task_run(scene)?)));
+            }
+            SceneCommand::Reset(address) => {
+                self.discard_recordings(address);
+                return Ok(SceneChange::NewRun(Box::new(self.run_at(address)?)));
             }
             SceneCommand::Play(address) | SceneCommand::Restore(address) => {
                 let opens_at_end = matches!(command, SceneCommand::Restore(_));

@@ -65,6 +65,15 @@ impl Host {
         match self.lecture.handle(command, open, is_at_present, &mut self.out) {
             Ok(SceneChange::None) => {}
             Ok(SceneChange::NewRun(next)) => self.replace_run((*next).into(), None, wall),
+            Ok(SceneChange::After(end)) => {
+                self.with_timeline(wall, |timeline| timeline.return_to_present());
+                let Some(run) = &mut self.run else { return };
+                run.fast_forward_to(end);
+
+                // Only the latest press counts, as in the page.
+                self.waiting.retain(|waiting| !matches!(waiting, Command::Scene(_)));
+                self.waiting.push_back(Command::Scene(command));
+            }
             Ok(SceneChange::Continued(speed)) => {
                 let Some(run) = &mut self.run else { return };
                 self.view.show_stage(run);
@@ -101,6 +110,7 @@ impl Host {
                 Cue::Perform(action) => {
                     self.with_terminal(|terminal| terminal.perform_for_scene(&action))
                 }
+                Cue::Enter(input) => self.with_terminal(|terminal| terminal.enter_for_scene(input)),
                 Cue::Interrupt => self.with_terminal(|terminal| terminal.interrupt_for_scene()),
                 Cue::Fork(futures) => run.open_futures(Some(*futures), &mut self.out),
                 Cue::MarkChange => run.mark_change(ChangeAuthor::Step),

@@ -2,7 +2,8 @@
 
 use api::Json;
 use base::Duration;
-use protocol::{SceneOutline, StageCard, StageOutline, StepOutline};
+use base::shell_lines::joined_lines;
+use protocol::{Phrase, SceneOutline, StageCard, StageOutline, StepOutline};
 
 use super::{Chapter, Scene, SceneStep, Skip, Timing, chapter, commands, futures, stage};
 use crate::Share;
@@ -35,6 +36,7 @@ impl Section {
             question: text("question"),
             answer: text("answer"),
             choices: stage::read_choices(&fields),
+            is_live: fields.flag("live"),
             docs: fields
                 .typed("docs", "an address that starts with https:// or http://", web_address)
                 .unwrap_or_default(),
@@ -99,7 +101,22 @@ impl Section {
     /// Adds what a stage does to `steps`, and returns what it shows.
     fn read_stage(&mut self, fields: Fields<'_>, defaults: &StepDefaults) -> StageOutline {
         let step = read_actions(&fields, defaults);
-        let mut outline = stage::read(&fields, &self.outline, &defaults.outline);
+        if self.outline.is_live && (step.follows || step.futures.is_some()) {
+            let key = if step.follows { "follow" } else { "futures" };
+            fields.report_error(key, format!("a live scene can't have {key:?}"));
+        }
+
+        // The room gets the diagram's summary, so the command only names the stage in the notes.
+        let shows_summary = self.outline.is_live && !fields.has("text");
+        let mut inherited = defaults.outline.clone();
+        if shows_summary
+            && let Some(TimelineEvent::Run(line)) = step.timeline.last().map(|it| &it.what)
+        {
+            let text = joined_lines(line).lines().next().unwrap_or_default().to_owned();
+            inherited.sentence = vec![Phrase { text, parts: Vec::new() }];
+        }
+        let mut outline =
+            StageOutline { shows_summary, ..stage::read(&fields, &self.outline, &inherited) };
 
         let has_room = outline.card.is_none() && step.futures.is_none();
         if has_room
@@ -164,6 +181,7 @@ fn read_actions(fields: &Fields<'_>, defaults: &StepDefaults) -> SceneStep {
         futures: fields.object("futures").and_then(futures::read),
         checks: fields.objects("checks").into_iter().filter_map(file::check).collect(),
         passage: chapter::read_prose(fields, "passage"),
+        recording: None,
     };
     check_actions(fields, &step);
     check_times(fields, &step, duration);

@@ -2,16 +2,21 @@
 //! enforce its [limits](super::limits).
 //!
 //! That cluster gets no other input, so the results don't depend on how a stage is reached. A measured
-//! stage has a fixed timeline like any other.
+//! stage has a fixed timeline like any other. When a stage of a live scene is recorded, the later ones
+//! are measured again.
+
+mod recording;
 
 use api::wire::{Change, WatchSpec};
 use base::{BTreeSet, Duration, Instant, Str, meter};
-use cluster::{Cluster, Command};
+use cluster::{Cluster, Command, Entry};
 use diagnosis::verdict::{Snapshot, is_settled};
 
+use super::fitting_view::fitting_view;
 use super::limits::{Budget, Part};
 use super::{Interrupt, Scene, SceneStep, Skip, Timing, commands};
-use crate::{Scenario, Share, TimelineEvent, is_high_churn};
+use crate::{Share, TimelineEvent, is_high_churn};
+pub use recording::Recording;
 
 /// The interval between two looks at the cluster.
 const TICK: Duration = Duration::millis(250);
@@ -35,12 +40,20 @@ const WATCHED_MAX: Duration = Duration::secs(15);
 /// Measures the stages of one scene, in order, and only as far as they are needed.
 #[derive(Default)]
 pub struct SceneTimer {
-    /// The cluster at the start of the stage `next`, once a stage has needed it.
+    /// The cluster at the start of the next stage to measure, once a stage has needed it.
     trial: Option<Box<Trial>>,
-    next: usize,
+    measured: Vec<MeasuredStage>,
     pub(super) budget: Budget,
-    /// Why the stage `next` can't be measured.
+    /// Why the next stage can't be measured.
     error: Option<String>,
+}
+
+/// What it takes to measure or record a stage again.
+struct MeasuredStage {
+    /// The stage as its file has it.
+    written: SceneStep,
+    /// The number of shell sessions that were opened before it.
+    sessions_before: usize,
 }
 
 impl Scene {
@@ -56,7 +69,7 @@ impl SceneTimer {
     /// Fixes the times of [`Scene::steps`] up to and including `index`. Fails if the manifests are
     /// rejected, or the scene exceeds a limit.
     pub fn measure(&mut self, scene: &mut Scene, index: usize) -> Result<(), String> {
-        while self.next <= index {
+        while self.measured.len() <= index {
             if let Some(error) = &self.error {
                 return Err(error.clone());
             }
@@ -66,28 +79,43 @@ impl SceneTimer {
     }
 
     fn play_next(&mut self, scene: &mut Scene) -> Result<(), String> {
+        let index = self.measured.len();
         let mut trial = match self.trial.take() {
             Some(trial) => trial,
             None => {
-                Box::new(self.budget.spend(scene, Part::Setup, || Trial::start(&scene.scenario))?)
+                Box::new(self.budget.spend(scene, Part::Setup, || Trial::before(scene, index))?)
             }
         };
 
-        let step = &scene.steps[self.next];
-        let timed = self.budget.spend(scene, Part::Stage(self.next), || {
+        let step = &scene.steps[index];
+        let sessions_before = trial.cluster.sessions();
+        let timed = self.budget.spend(scene, Part::Stage(index), || {
             if step.futures.is_some() {
                 trial.clone().play_without_change(step)?;
             }
-            trial.play(step)
+            match &step.recording {
+                Some(recording) => trial.play_recording(step, recording.clone()),
+                None => trial.play(step),
+            }
         })?;
-        scene.steps[self.next] = timed;
+        let written = std::mem::replace(&mut scene.steps[index], timed);
+        self.measured.push(MeasuredStage { written, sessions_before });
+        self.fit_view(scene, index, &trial.cluster);
         scene.update_outline_times();
 
-        self.next += 1;
-        if self.next < scene.steps.len() {
+        if index + 1 < scene.steps.len() {
             self.trial = Some(trial);
         }
         Ok(())
+    }
+
+    /// Gives a live scene's stage a diagram, unless its file names one. `cluster` is at the stage's end.
+    fn fit_view(&self, scene: &mut Scene, index: usize, cluster: &Cluster) {
+        let has_view = self.measured[index].written.view.is_some() || scene.scenario.view.is_some();
+        if scene.outline.is_live && !has_view {
+            let previous = index.checked_sub(1).and_then(|previous| scene.view_of(previous));
+            scene.steps[index].view = Some(fitting_view(cluster, scene.start_of(index), previous));
+        }
     }
 }
 
@@ -105,20 +133,31 @@ struct Trial {
 }
 
 impl Trial {
-    fn start(scenario: &Scenario) -> Result<Trial, String> {
-        let mut cluster = scenario.start()?;
+    /// Plays a scene up to the start of the stage with this index. The earlier ones must be measured.
+    fn before(scene: &Scene, index: usize) -> Result<Trial, String> {
+        let mut trial = Trial::on(scene.scenario.start()?);
+        trial.replay(scene.log_before(index), scene.start_of(index))?;
+        Ok(trial)
+    }
+
+    fn on(mut cluster: Cluster) -> Trial {
         let kinds = api::KINDS.iter().filter(|kind| !is_high_churn(kind.kind));
         let watches = kinds.filter_map(|kind| cluster.watch(WatchSpec::all(kind))).collect();
-
-        let mut trial = Trial {
+        Trial {
             cluster,
             watches,
             unsettled: BTreeSet::new(),
             stuck: BTreeSet::new(),
             changes: Vec::new(),
-        };
-        trial.run_until(Instant::START + scenario.opens)?;
-        Ok(trial)
+        }
+    }
+
+    fn replay(&mut self, log: Vec<Entry>, end: Instant) -> Result<(), String> {
+        for entry in log {
+            self.run_until(entry.at)?;
+            self.cluster.command(entry.command);
+        }
+        self.run_until(end)
     }
 
     /// Plays a stage, and returns it with fixed times.

@@ -244,7 +244,7 @@ fn subscription(spec: &ViewSpec) -> Option<Subscription> {
 }
 
 /// Returns the diagram of the target's kind.
-fn own_diagram(target: &Mention) -> Option<Subscription> {
+pub(crate) fn own_diagram(target: &Mention) -> Option<Subscription> {
     let view = match target.kind.as_str() {
         COMPONENT | "node" | "replicaset" => View::Cluster,
         kind => View::fitting(kind)?,

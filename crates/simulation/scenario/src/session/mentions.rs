@@ -22,7 +22,7 @@ const SUBTYPES: [&str; 7] =
 
 /// A reference to one object, or to several of a kind.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Mention {
+pub(crate) struct Mention {
     /// The kind in lowercase.
     pub kind: String,
     /// Empty for a cluster-scoped kind.
@@ -193,7 +193,7 @@ pub fn object_named_by(command: &Invocation, namespace: &str) -> Option<protocol
 }
 
 /// Returns the object of a kubectl command.
-fn in_kubectl(command: &Invocation, namespace: &str) -> Option<Mention> {
+pub(crate) fn in_kubectl(command: &Invocation, namespace: &str) -> Option<Mention> {
     // A custom kind is still joined to its name.
     let mut arguments = vec![command.verb.as_str()];
     arguments.extend(command.operands.iter().flat_map(|operand| operand.splitn(2, '/')));

@@ -259,7 +259,7 @@ fn the_commands_of_all_slides_are_one_scene_with_their_files() {
     let file = course::command_scene(&course::chapter("day 1/a.md", &files), &files, SCENARIO).text;
 
     let scene = scenario::Scene::parse(&file).unwrap();
-    assert_eq!(Vec::from_iter(scene.outline.steps.iter().map(|it| it.stages.len())), [2, 1]);
+    assert_eq!(Vec::from_iter(scene.outline.steps.iter().map(|it| it.stages.len())), [1, 2, 1]);
     assert_eq!(Vec::from_iter(scene.scenario.files.iter().map(|(name, _)| &**name)), ["web.yaml"]);
     assert!(file.contains("{name: shown}"), "{file}");
 }
@@ -271,7 +271,7 @@ fn a_stage_says_that_its_command_uses_a_file_from_another_folder() {
     let file = course::command_scene(&course::chapter("a.md", &files), &files, SCENARIO).text;
 
     let scene = scenario::Scene::parse(&file).unwrap();
-    let stages = &scene.outline.steps[0].stages;
+    let stages = &scene.outline.steps[1].stages;
     let note = "This command uses other/web.yaml, because web.yaml isn't in its folder.";
     assert_eq!([stages[0].text(), stages[1].text()], [note, "kubectl get pods"]);
 }
@@ -286,7 +286,81 @@ fn a_step_is_named_after_its_first_command() {
 
     let scene = scenario::Scene::parse(&file).unwrap();
     let names = Vec::from_iter(scene.outline.steps.iter().map(|step| step.name.as_str()));
-    assert_eq!(names, ["kubectl get pods", "kubectl apply", "Commands"]);
+    assert_eq!(names, ["Start", "kubectl get pods", "kubectl apply", "Commands"]);
+}
+
+const POD: &str = "```yaml\napiVersion: v1\nkind: Pod\nmetadata: {name: web}\n\
+    spec: {containers: [{name: web, image: nginx}]}\n```";
+
+fn scene_of_slides(slides: &[&str]) -> scenario::Scene {
+    let text = format!("---\nmarp: true\n---\n{}", slides.join("\n\n---\n"));
+    let files = files(&[("a.md", text.as_str())]);
+    let file = course::command_scene(&course::chapter("a.md", &files), &files, SCENARIO).text;
+    scenario::Scene::parse(&file).unwrap()
+}
+
+/// Checks the sentence of each press, which is its command unless the slide has a better one.
+#[track_caller]
+fn check_presses(slides: &[&str], expected: &[&str]) {
+    let scene = scene_of_slides(slides);
+    assert_eq!(Vec::from_iter(scene.stages(0).skip(1).map(|(_, stage)| stage.text())), expected);
+}
+
+#[test]
+fn a_slides_own_manifest_is_applied_and_a_second_version_replaces_it() {
+    let changed = POD.replace("nginx}", "nginx, workingDir: /tmp}");
+    let presses = ["kubectl apply -f pod-web.yaml", "kubectl replace --force -f pod-web.yaml"];
+    check_presses(&[POD, &changed], &presses);
+
+    let reports = scene_of_slides(&[POD, &changed]).verify().unwrap();
+    assert!(reports.iter().all(|report| report.problems.is_empty()), "{reports:?}");
+}
+
+#[test]
+fn a_manifest_is_left_to_the_commands_that_create_its_objects() {
+    for command in ["kubectl create -f pod.yaml", "kubectl run web --image=nginx"] {
+        check_presses(&[POD, "Text", &format!("```sh\n{command}\n```")], &[command]);
+    }
+}
+
+#[test]
+fn a_manifest_that_cannot_work_or_whose_slide_names_a_scene_is_not_applied() {
+    check_presses(&[&POD.replace("Pod", "Certificate")], &[]);
+    check_presses(&[&POD.replace("nginx", "'<your-image>'")], &[]);
+    check_presses(&[&format!("<!-- scene: pod -->\n{POD}")], &[]);
+}
+
+#[test]
+fn a_comment_above_a_command_is_its_sentence() {
+    let block =
+        "```sh\n# List the Pods\nkubectl get pods\n# kubectl top nodes\nkubectl get nodes\n```";
+    check_presses(&[block], &["List the Pods", "kubectl get nodes"]);
+}
+
+#[test]
+fn a_program_that_only_mentions_a_cluster_tool_gets_no_press() {
+    check_presses(&["```sh\nworkshop exercise docker\n```"], &[]);
+}
+
+/// Checks the names of the nodes after a slide that creates a cluster.
+#[track_caller]
+fn check_nodes(slide: &str, expected: &[&str]) {
+    let scene = scene_of_slides(&[slide, "```sh\nkubectl get nodes -o name\n```"]);
+    let reports = scene.verify().unwrap();
+    let lines = reports.last().unwrap().transcript.lines();
+    assert_eq!(Vec::from_iter(lines.filter_map(|line| line.strip_prefix("node/"))), expected);
+}
+
+#[test]
+fn a_slide_that_creates_a_cluster_gets_its_name_and_its_nodes() {
+    let k3d = "```sh\nk3d cluster create demo --servers 1 --agents 2\n```";
+    check_nodes(k3d, &["k3d-demo-agent-0", "k3d-demo-agent-1", "k3d-demo-server-0"]);
+    check_nodes("```sh\nminikube start -p lab --nodes 2\n```", &["lab", "lab-m02"]);
+
+    let kind = "```yaml\nkind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n\
+        nodes: [{role: control-plane}, {role: worker}]\n```\n\
+        ```sh\nkind create cluster --name lab --config=lab.yaml\n```";
+    check_nodes(kind, &["lab-control-plane", "lab-worker"]);
 }
 
 #[test]

@@ -31,6 +31,12 @@ impl Library {
         self.file(address.scene)?.scene_at(address)
     }
 
+    /// Returns the scene with this index and its timer, if it's a live one.
+    pub(super) fn live_scene(&mut self, index: usize) -> Option<(&mut Scene, &mut SceneTimer)> {
+        let file = self.own.get_mut(index.checked_sub(FIRST_OWN_SCENE)?)?;
+        file.scene.as_mut().ok().filter(|scene| scene.outline.is_live).zip(file.timer.as_mut())
+    }
+
     /// Returns the contents of a scene's file, even if it's invalid.
     pub(crate) fn text(&mut self, index: usize) -> Result<Str, StartError> {
         Ok(self.file(index)?.text.clone())

@@ -3,12 +3,13 @@
 use std::collections::VecDeque;
 
 use base::{Duration, Instant, Str};
+use cluster::Command as Input;
 use diagnosis::fixes::Proof;
 use history::BranchId;
 use protocol::{
     FIRST_OWN_SCENE, Message, SceneAddress, SceneMessage, SceneStatus, Speed, TaskState,
 };
-use scenario::{Scene, SceneTask, StepFutures, TaskAttempt, TimelineEvent};
+use scenario::{Recording, Scene, SceneStep, SceneTask, StepFutures, TaskAttempt, TimelineEvent};
 
 use super::SceneChange;
 use crate::observe::feed::micros;
@@ -31,6 +32,8 @@ pub(crate) struct ScenePlayer {
     start: Instant,
     /// The time at which the stage ends.
     pub(super) end: Instant,
+    /// The branch of the run that plays the scene.
+    branch: BranchId,
     /// Whether its sentence is only true at that time.
     needs_pause: bool,
     pub(super) status: SceneStatus,
@@ -46,6 +49,8 @@ pub(crate) struct ScenePlayer {
 pub(crate) enum Cue {
     /// Runs a command or injects a fault.
     Perform(TimelineEvent),
+    /// Repeats any other input of a recording.
+    Enter(Input),
     /// Interrupts the latest command.
     Interrupt,
     /// Opens two futures.
@@ -72,6 +77,7 @@ impl ScenePlayer {
             link: scene.outline.link.clone(),
             start: Instant::START,
             end: Instant::START,
+            branch: BranchId(0),
             needs_pause: false,
             status: SceneStatus::default(),
             sent_status: SceneStatus::default(),
@@ -159,7 +165,7 @@ impl ScenePlayer {
         let has_run_on = run.live().now() > self.end;
 
         // Undo and a command in the past both start a branch.
-        let has_branched = run.past().live() != BranchId(0);
+        let has_branched = run.past().live() != self.branch;
         let is_outdated = has_run_on && self.needs_pause;
         let is_task = self.attempt.is_some();
         let is_improvised = run.is_improvised() || is_task || has_branched || is_outdated;
@@ -170,6 +176,17 @@ impl ScenePlayer {
     fn is_as_written(&self, run: &Run) -> bool {
         let status = self.status_in(run);
         !status.is_improvised && !status.has_run_on
+    }
+
+    /// Returns whether nothing has happened in the run but what the scene says, not even a query.
+    pub(super) fn follows_script(&self, run: &Run) -> bool {
+        self.is_as_written(run) && run.is_scripted()
+    }
+
+    /// Ends the stage at the run's present, because the scene has recorded everything up to there.
+    pub(super) fn adopt(&mut self, run: &Run) {
+        self.end = run.live().now();
+        self.branch = run.past().live();
     }
 
     /// Goes to a stage, or with `opens_at_end` to its end, within the current run. Returns `None` if that
@@ -187,9 +204,7 @@ impl ScenePlayer {
 
         // Another file may have taken the index of the one that this run plays.
         let is_same_scene = self.address.scene == to.scene && self.file == scene.text;
-        let follows_script =
-            self.is_as_written(run) && run.is_scripted() && run.futures().is_none();
-        if !is_same_scene || !follows_script {
+        if !is_same_scene || !self.follows_script(run) || run.futures().is_some() {
             return None;
         }
 
@@ -234,7 +249,8 @@ impl ScenePlayer {
         self.needs_pause = scene.steps[self.index].pauses;
         self.status = SceneStatus::default();
 
-        self.cues.retain(|(_, cue)| matches!(cue, Cue::Perform(_) | Cue::Interrupt));
+        self.cues
+            .retain(|(_, cue)| matches!(cue, Cue::Perform(_) | Cue::Enter(_) | Cue::Interrupt));
         self.cues.extend(cues_of(scene, self.index).into_iter().filter(|(at, _)| *at >= now));
     }
 }
@@ -245,6 +261,22 @@ fn cues_of(scene: &Scene, index: usize) -> Vec<(Instant, Cue)> {
     let start = scene.start_of(index);
 
     let mut cues = vec![(start, Cue::Skip(None))];
+    match &step.recording {
+        Some(recording) => cues.extend(recorded_cues(recording, start)),
+        None => cues.extend(written_cues(step, start)),
+    }
+    for skip in step.skips.iter().filter(|skip| skip.from < skip.to) {
+        cues.push((start + skip.from, Cue::Skip(Some(skip.to - skip.from))));
+        cues.push((start + skip.to, Cue::Skip(None)));
+    }
+    cues.push((start + step.duration, Cue::Finish));
+    base::sort::by_key(&mut cues, |(at, _)| *at);
+    cues
+}
+
+/// Returns the cues for the actions in a stage's file.
+fn written_cues(step: &SceneStep, start: Instant) -> Vec<(Instant, Cue)> {
+    let mut cues = Vec::new();
     cues.extend(step.futures.clone().map(|futures| (start, Cue::Fork(Box::new(futures)))));
     for (index, event) in step.timeline.iter().enumerate() {
         let is_change = index == 0 && step.futures.is_some();
@@ -253,11 +285,14 @@ fn cues_of(scene: &Scene, index: usize) -> Vec<(Instant, Cue)> {
         cues.extend(step.follows.then_some((start + event.at, Cue::Follow)));
     }
     cues.extend(step.interrupts.iter().map(|interrupt| (start + interrupt.at, Cue::Interrupt)));
-    for skip in step.skips.iter().filter(|skip| skip.from < skip.to) {
-        cues.push((start + skip.from, Cue::Skip(Some(skip.to - skip.from))));
-        cues.push((start + skip.to, Cue::Skip(None)));
-    }
-    cues.push((start + step.duration, Cue::Finish));
-    base::sort::by_key(&mut cues, |(at, _)| *at);
     cues
+}
+
+/// Returns the cues for a recording. Its command lines appear in the terminal as the scene's own.
+fn recorded_cues(recording: &Recording, start: Instant) -> Vec<(Instant, Cue)> {
+    let cue = |input: &Input| match input {
+        Input::Terminal(line) => Cue::Perform(TimelineEvent::Run(line.clone())),
+        input => Cue::Enter(input.clone()),
+    };
+    recording.inputs.iter().map(|(at, input)| (start + *at, cue(input))).collect()
 }

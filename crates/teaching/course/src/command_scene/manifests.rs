@@ -1,0 +1,77 @@
+//! Finds the manifests that a slide shows, and that the deck's commands leave alone.
+
+use api::Json;
+use base::BTreeSet;
+use cluster::invocation::kind_named;
+use protocol::{ChapterSection, TextNode, YamlToken};
+
+use super::visible_blocks;
+use crate::check::command_kind::has_word;
+use crate::commands;
+
+/// A command that applies a file is taken to mean the manifests on this many slides, up to its own.
+const SLIDES_IN_REACH: usize = 4;
+
+/// What a deck's own commands do that could collide with applying a manifest.
+pub(crate) struct DeckCommands<'a> {
+    /// The indexes of the sections with a command that applies a file.
+    applying_sections: BTreeSet<usize>,
+    /// The words of the commands that create an object, which include its name.
+    creating_words: BTreeSet<&'a str>,
+}
+
+/// A manifest that gets a press.
+pub(super) struct OwnManifest {
+    pub text: String,
+    /// The kind in lowercase and the name of its first object, such as `pod-web`.
+    pub stem: String,
+    /// Whether most of its fields can't change once it has been created.
+    pub is_immutable: bool,
+}
+
+impl<'a> DeckCommands<'a> {
+    pub fn read(nodes: &'a [TextNode], sections: &[ChapterSection]) -> DeckCommands<'a> {
+        let mut applying_sections = BTreeSet::new();
+        let mut creating_words = BTreeSet::new();
+        for (index, section) in sections.iter().enumerate() {
+            for node in visible_blocks(&nodes[section.text.clone()]) {
+                let TextNode::Commands(block) = node else { continue };
+                for words in block.script.lines().map(commands::words) {
+                    if has_word(&words, "apply create") && has_word(&words, "-f --filename -k") {
+                        applying_sections.insert(index);
+                    } else if has_word(&words, "create run expose") {
+                        creating_words.extend(words);
+                    }
+                }
+            }
+        }
+        DeckCommands { applying_sections, creating_words }
+    }
+
+    /// Reads a block of the section with this index, if it has whole objects of built-in kinds that no
+    /// command seems to create.
+    pub(super) fn own_manifest(&self, node: &TextNode, section: usize) -> Option<OwnManifest> {
+        let TextNode::Yaml { tokens, is_manifest: true, .. } = node else { return None };
+        let text = YamlToken::file_text(tokens);
+        let is_template = text.contains("{{") || !commands::named_placeholders(&text).is_empty();
+        let mut appliers = self.applying_sections.range(section..section + SLIDES_IN_REACH);
+        if is_template || appliers.next().is_some() {
+            return None;
+        }
+
+        let mut objects = Vec::new();
+        for document in manifest::parse(&text).ok()? {
+            let field = |path: &[&str]| document.value.at(path).and_then(Json::as_str);
+            let kind = kind_named(field(&["kind"])?)?;
+            let name = field(&["metadata", "name"])?;
+            if self.creating_words.contains(name) {
+                return None;
+            }
+            objects.push((kind.singular, name.to_owned()));
+        }
+
+        let (kind, name) = objects.first()?;
+        let is_immutable = matches!(*kind, "pod" | "job");
+        Some(OwnManifest { stem: format!("{kind}-{name}"), is_immutable, text })
+    }
+}
