@@ -37,6 +37,21 @@ impl Area {
         self.y + self.h / 2.0
     }
 
+    /// Returns the center.
+    pub(crate) fn center(self) -> Point {
+        (self.center_x(), self.center_y())
+    }
+
+    /// Returns the middle of the left edge.
+    pub(crate) fn left_center(self) -> Point {
+        (self.x, self.center_y())
+    }
+
+    /// Returns the middle of the right edge.
+    pub(crate) fn right_center(self) -> Point {
+        (self.right(), self.center_y())
+    }
+
     /// Returns the same size at the origin: the coordinates inside a figure.
     pub fn local(self) -> Area {
         Area { x: 0.0, y: 0.0, ..self }
@@ -67,7 +82,8 @@ impl Area {
         self.padded((self.w - w).max(0.0) / 2.0, (self.h - h).max(0.0) / 2.0)
     }
 
-    /// Returns the area with a height of at least `h`. A scene that is taller than its pane scrolls.
+    /// Returns the area with a height of at least `h`. A scene that is taller than its pane
+    /// scrolls.
     pub fn at_least(self, h: f64) -> Area {
         Area { h: self.h.max(h), ..self }
     }

@@ -28,9 +28,9 @@ impl Chip<'_> {
     fn of(figure: &Figure) -> Option<Chip<'_>> {
         let [Shape::Glyph { name, x, y, w, h, .. }] = figure.shapes.as_slice() else { return None };
         // A symbol keeps its aspect ratio and is centered in its box.
-        let times = (w / CHIP.0).min(h / CHIP.1);
-        let (dx, dy) = ((w - times * CHIP.0) / 2.0, (h - times * CHIP.1) / 2.0);
-        let chip = Chip { look: (name, times), at: (figure.x + x + dx, figure.y + y + dy) };
+        let scale = (w / CHIP.0).min(h / CHIP.1);
+        let (dx, dy) = ((w - scale * CHIP.0) / 2.0, (h - scale * CHIP.1) / 2.0);
+        let chip = Chip { look: (name, scale), at: (figure.x + x + dx, figure.y + y + dy) };
         (name.starts_with("c-") && figure.class == "capsule").then_some(chip)
     }
 
@@ -69,8 +69,9 @@ fn merge(run: &[Part]) -> Part {
         let alike = chips.extract_if(.., |chip| chip.look == look);
         let places: Vec<String> =
             alike.map(|Chip { at: (x, y), .. }| format!("M{} {}", n(x), n(y))).collect();
-        for (class, d) in strokes(look.0) {
-            let d = scaled(d, look.1);
+        let (name, scale) = look;
+        for (class, d) in strokes(name) {
+            let d = scaled(d, scale);
             painter.path(places.join(&d) + &d, format!("{CHIPS} {class}"));
         }
     }
@@ -89,19 +90,24 @@ fn strokes(name: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// Scales relative path data by a factor.
-fn scaled(d: &str, times: f64) -> String {
-    let (mut command, mut nth) = ("", 0);
-    let words = d.split(' ').map(|word| {
-        nth += 1;
-        match number(word) {
-            // An arc's third to fifth parameters are its rotation and flags, not lengths.
-            Some(length) if command != "a" || !(3..=5).contains(&nth) => return n(length * times),
-            Some(_) => {}
-            None => (command, nth) = (word, 0),
-        }
-        word.to_owned()
-    });
-    words.collect::<Vec<_>>().join(" ")
+fn scaled(d: &str, scale: f64) -> String {
+    let mut words = Vec::new();
+    let mut command = "";
+    let mut parameter = 0;
+    for word in d.split(' ') {
+        let Some(value) = number(word) else {
+            command = word;
+            parameter = 0;
+            words.push(word.to_owned());
+            continue;
+        };
+
+        // An arc's third to fifth parameters are its rotation and flags, not lengths.
+        parameter += 1;
+        let is_length = command != "a" || !(3..=5).contains(&parameter);
+        words.push(if is_length { n(value * scale) } else { word.to_owned() });
+    }
+    words.join(" ")
 }
 
 /// Parses a number of an SVG path. The standard float parser would add a 10 KB table to the page.

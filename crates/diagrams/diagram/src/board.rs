@@ -30,7 +30,8 @@ pub struct Board {
     pub is_half: bool,
     /// Whether a layout may leave out details, and their handles, so that the rest is larger.
     pub is_brief: bool,
-    /// Whether the user or a scene has asked for the system Pods and Services, which are otherwise counted.
+    /// Whether the user or a scene has asked for the system Pods and Services, which are otherwise
+    /// counted.
     pub shows_system: bool,
     /// The namespace that is named above the diagram, if any.
     pub(crate) namespace: Option<String>,
@@ -58,11 +59,11 @@ struct Slots(Vec<Option<Rc<str>>>);
 
 impl Slots {
     /// Assigns the preferred slot if it is free, otherwise the lowest free slot.
-    fn take(&mut self, key: &Rc<str>, wish: Option<usize>) -> usize {
-        if let Some(wish) = wish.filter(|wish| *wish >= self.0.len()) {
-            self.0.resize(wish + 1, None);
+    fn take(&mut self, key: &Rc<str>, preferred: Option<usize>) -> usize {
+        if let Some(preferred) = preferred.filter(|preferred| *preferred >= self.0.len()) {
+            self.0.resize(preferred + 1, None);
         }
-        let free = wish.filter(|wish| self.0[*wish].is_none());
+        let free = preferred.filter(|preferred| self.0[*preferred].is_none());
         let free = free.or_else(|| self.0.iter().position(Option::is_none));
         let slot = free.unwrap_or_else(|| {
             self.0.push(None);
@@ -114,7 +115,8 @@ impl Board {
             });
         }
 
-        // On the map, the gaps keep a busy picture still. In a control loop, a gap is what is missing.
+        // On the map, the gaps keep a busy picture still. In a control loop, a gap is what is
+        // missing.
         if !matches!(frame.view, View::Application | View::Controllers) {
             self.close_up();
         }
@@ -125,8 +127,8 @@ impl Board {
         }
     }
 
-    /// Like [`Board::apply`], but after a reset to the same object, the items that remain keep their
-    /// slots.
+    /// Like [`Board::apply`], but after a reset to the same object, the items that remain keep
+    /// their slots.
     pub fn apply_in_place(&mut self, frame: &ViewFrame) {
         if frame.reset.as_ref().is_none_or(|reset| reset.focus != self.focus) {
             return self.apply(frame);
@@ -147,12 +149,12 @@ impl Board {
 
     /// Returns the item with this key.
     pub fn item(&self, key: &str) -> Option<&Rc<Item>> {
-        self.items.get(key).map(|seat| &seat.item)
+        self.items.get(key).map(|entry| &entry.item)
     }
 
     /// Returns all items, sorted by key.
     pub fn items(&self) -> impl Iterator<Item = &Rc<Item>> {
-        self.items.values().map(|seat| &seat.item)
+        self.items.values().map(|entry| &entry.item)
     }
 
     /// Returns a parent's children of one kind, in slot order.
@@ -180,8 +182,8 @@ impl Board {
         }
     }
 
-    /// Returns which item has which slot, for [`Board::arrange`]. That depends on the order in which
-    /// they have come and gone, so two boards of the same cluster can differ.
+    /// Returns which item has which slot, for [`Board::arrange`]. That depends on the order in
+    /// which they have come and gone, so two boards of the same cluster can differ.
     pub fn arrangement(&self) -> String {
         let mut rows = Vec::new();
         for slots in self.rows.values().filter(|slots| slots.0.len() > 1) {
@@ -191,7 +193,8 @@ impl Board {
         rows.join(";")
     }
 
-    /// Takes over another board's [arrangement](Board::arrangement) of each list that has the same items.
+    /// Takes over another board's [arrangement](Board::arrangement) of each list that has the same
+    /// items.
     pub fn arrange(&mut self, arrangement: &str) {
         for row in arrangement.split(';') {
             let wanted: Vec<Option<Rc<str>>> =
@@ -225,7 +228,8 @@ impl Board {
         self.items.is_empty()
     }
 
-    /// Returns a copy without handles or suggested commands, for an exam or a task that teaches a command.
+    /// Returns a copy without handles or suggested commands, for an exam or a task that teaches a
+    /// command.
     pub fn without_handles(&self) -> Board {
         let mut board = self.clone();
         Rc::make_mut(&mut board.answer).help.clear();
@@ -239,14 +243,15 @@ impl Board {
 
     /// Adds or updates an item.
     pub(crate) fn upsert(&mut self, item: &Item) {
-        if let Some(seat) = self.items.get_mut(item.key.as_str())
-            && seat.item.parent == item.parent
-            && seat.item.kind == item.kind
+        if let Some(entry) = self.items.get_mut(item.key.as_str())
+            && entry.item.parent == item.parent
+            && entry.item.kind == item.kind
         {
-            seat.item = Rc::new(item.clone());
+            entry.item = Rc::new(item.clone());
             return;
         }
-        let former_slot = self.items.get(item.key.as_str()).map(|seat| seat.slot);
+
+        let former_slot = self.items.get(item.key.as_str()).map(|entry| entry.slot);
         self.remove(&item.key);
         let key: Rc<str> = Rc::from(item.key.as_str());
         let row = (item.parent.as_deref().map(Rc::from), item.kind);
@@ -255,13 +260,13 @@ impl Board {
     }
 
     fn remove(&mut self, key: &str) {
-        if let Some(seat) = self.items.remove(key) {
-            let row = (seat.item.parent.as_deref().map(Rc::from), seat.item.kind);
+        if let Some(entry) = self.items.remove(key) {
+            let row = (entry.item.parent.as_deref().map(Rc::from), entry.item.kind);
             if let Some(slots) = self.rows.get_mut(&row) {
-                slots.0[seat.slot] = None;
+                slots.0[entry.slot] = None;
 
                 // A system Service is only counted, so it had no place that would now be free.
-                if seat.item.kind == Kind::Service && is_system(&seat.item) {
+                if entry.item.kind == Kind::Service && is_system(&entry.item) {
                     slots.0.pop_if(|last| last.is_none());
                 }
             }
@@ -288,8 +293,8 @@ impl Board {
     }
 
     fn move_to(&mut self, key: &str, parent: &Option<Key>) {
-        if let Some(seat) = self.items.get(key) {
-            let item = Item { parent: parent.clone(), ..(*seat.item).clone() };
+        if let Some(entry) = self.items.get(key) {
+            let item = Item { parent: parent.clone(), ..(*entry.item).clone() };
             self.upsert(&item);
         }
     }

@@ -8,8 +8,10 @@ use crate::board::Board;
 use crate::painter::n;
 use crate::scene::Scene;
 
-/// The radius of a badge, and of the badge on a figure too small for that.
-const BADGE: (f64, f64) = (8.0, 5.0);
+/// The radius of a badge, and of the badge on a figure that is lower than `SMALL_BELOW_H`.
+const BADGE: f64 = 8.0;
+const SMALL_BADGE: f64 = 5.0;
+const SMALL_BELOW_H: f64 = 20.0;
 
 /// Marks every figure whose object differs. A figure that represents several objects is marked
 /// as changed.
@@ -25,10 +27,11 @@ pub fn mark(scene: &mut Scene, board: &Board) {
     }
 
     for (figure, difference) in marks.values() {
-        let radius = if figure.h < 20.0 { BADGE.1 } else { BADGE.0 };
+        let radius = if figure.h < SMALL_BELOW_H { SMALL_BADGE } else { BADGE };
         let x = figure.x + figure.w - radius / 2.0;
         let y = figure.y + 1.0;
         let arm = radius / 2.0;
+
         let minus = format!("M{} {}h{}", n(x - arm), n(y), n(radius));
         let (name, sign) = match difference {
             Difference::Added => {

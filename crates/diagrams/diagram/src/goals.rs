@@ -10,6 +10,7 @@ use protocol::{GoalMarker, Item, Key, Kind, State, StatusIcon};
 use crate::board::Board;
 use crate::painter::{Shape, n};
 use crate::scene::{Figure, Part, Scene};
+use crate::shapes::STATUS_PILL_H;
 
 /// The key prefix of outlines.
 const WANTED: &str = "wanted/";
@@ -25,12 +26,13 @@ pub fn with_outlines(board: &Board) -> Option<Board> {
         GoalMarker::Missing { kind, name, count } => Some((*kind, name, *count)),
         GoalMarker::Wrong(_) => None,
     });
+
     let mut full: Option<Board> = None;
     let mut number = 0;
     for (kind, name, count) in missing {
         for _ in 0..count.min(OUTLINES_MAX) {
-            let now = full.as_ref().unwrap_or(board);
-            let Some(parent) = place(now, kind, name) else { break };
+            let current = full.as_ref().unwrap_or(board);
+            let Some(parent) = place(current, kind, name) else { break };
             number += 1;
             let outline = outline(kind, name, parent, number);
             full.get_or_insert_with(|| board.clone()).upsert(&outline);
@@ -76,6 +78,7 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     if kind != Kind::Pod {
         return of_kind(kind).next().map(|like| like.parent.clone());
     }
+
     let pod_count = |key: &str| board.children(Some(key), Kind::Pod).count();
     let nodes = of_kind(Kind::Node).filter(|node| {
         node.state.mark == StatusIcon::Ready && node.model != protocol::Model::ControlPlaneNode
@@ -83,6 +86,7 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     if let Some(node) = nodes.min_by_key(|node| pod_count(&node.key)) {
         return Some(Some(node.key.clone()));
     }
+
     // Use the newest parent that has, or will have, this workload's Pods.
     // The Namespace diagram also shows a neighbor, whose workloads can have the same names.
     let focused = board.focus.as_deref().and_then(|focus| focus.strip_prefix("namespace/"));
@@ -90,7 +94,10 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
     let pods = of_kind(Kind::Pod).filter(is_in_focus).filter(|pod| workload(pod) == name);
     let holders = pods.filter_map(|pod| board.item(pod.parent.as_deref()?));
     let sets = of_kind(Kind::ReplicaSet).filter(|set| {
-        set.parent.as_deref().and_then(|key| board.item(key)).is_some_and(|of| of.name == name)
+        set.parent
+            .as_deref()
+            .and_then(|key| board.item(key))
+            .is_some_and(|owner| owner.name == name)
     });
     let newest = holders.chain(sets).max_by_key(|holder| holder.rank);
     newest.map(|holder| Some(holder.key.clone()))
@@ -119,10 +126,12 @@ pub fn mark(scene: &mut Scene, board: &Board) {
             figure.shapes.extend(plus(figure));
         }
     }
+
     for aim in &*board.aims {
         let GoalMarker::Wrong(key) = aim else { continue };
         let Some(figure) = scene.figure(key).cloned() else { continue };
-        let (right, top) = (figure.x + figure.w + 2.0, figure.y - 2.0);
+        let right = figure.x + figure.w + 2.0;
+        let top = figure.y - 2.0;
         let d = format!("M{} {1}H{2}V{3}Z", n(right - FLAG), n(top), n(right), n(top + FLAG));
         scene.painter().path(d, "flag");
     }
@@ -130,10 +139,14 @@ pub fn mark(scene: &mut Scene, board: &Board) {
 
 /// Returns a plus sign for a Pod outline, positioned where the status icon would be.
 fn plus(figure: &Figure) -> Option<Shape> {
-    let is_pod = figure.item.as_ref().is_some_and(|item| item.kind == Kind::Pod);
-    let [left, ..] = figure.shapes.iter().find_map(Shape::text_box).filter(|_| is_pod)?;
-    let (arm, gap) = if figure.h > 36.0 { (4.5, 15.0) } else { (3.5, 10.5) };
-    let (x, y) = (left - gap, figure.h / 2.0);
+    if figure.item.as_ref()?.kind != Kind::Pod {
+        return None;
+    }
+    let [text_left, ..] = figure.shapes.iter().find_map(Shape::text_box)?;
+
+    // The length of each arm, and the distance of their center from the name.
+    let (arm, gap) = if figure.h > STATUS_PILL_H { (4.5, 15.0) } else { (3.5, 10.5) };
+    let (x, y) = (text_left - gap, figure.h / 2.0);
     let d = format!("M{} {}h{}M{} {}v{}", n(x - arm), n(y), arm * 2.0, n(x), n(y - arm), arm * 2.0);
     (x > arm).then(|| Shape::Path { d, class: "plus".into() })
 }

@@ -1,8 +1,8 @@
 //! Fits the names of a diagram to their space together, so that no two objects get the same label.
 //!
 //! A layout only says how much space each name has, with [`Painter::name`](crate::Painter::name). A
-//! name that doesn't fit wraps, then loses its hash, then the words that it shares with other names,
-//! and only then letters.
+//! name that doesn't fit wraps, then loses its hash, then the words that it shares with other
+//! names, and only then letters.
 
 mod forms;
 mod selector;
@@ -46,7 +46,8 @@ struct Placed<'a> {
 impl Placed<'_> {
     /// Returns the text for a label, with its line breaks, or `None` if it does not fit.
     fn text(&self, label: &str) -> Option<String> {
-        let (name_box, style) = (self.name_box, self.run.style);
+        let name_box = self.name_box;
+        let style = self.run.style;
         let text = [label, self.count].concat();
         let width = width_of(&text, style);
         if width <= name_box.width {
@@ -129,8 +130,8 @@ impl Scene {
     }
 }
 
-/// Returns a copy of the board with longer labels for objects of one kind that have the same one, or
-/// `None` if there are none. They get their namespaces, or the generated parts of their names.
+/// Returns a copy of the board with longer labels for objects of one kind that have the same one,
+/// or `None` if there are none. They get their namespaces, or the generated parts of their names.
 pub fn with_distinct_labels(board: &Board) -> Option<Board> {
     let mut alike: BTreeMap<(Kind, &str), Vec<&Item>> = BTreeMap::new();
     for item in board.items().filter(|item| item.label == item.name || item.label.contains('…')) {

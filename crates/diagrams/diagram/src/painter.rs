@@ -138,19 +138,25 @@ impl Painter {
     /// Draws a polyline, with its right angles rounded.
     pub fn line(&mut self, points: &[(f64, f64)], class: impl Into<Class>) {
         const RADIUS: f64 = 8.0;
+
         let mut d = String::new();
-        for (i, &(x, y)) in points.iter().enumerate() {
-            let (from, to) = (points[i.saturating_sub(1)], *points.get(i + 1).unwrap_or(&(x, y)));
-            let turns = (from.0 == x && to.1 == y) || (from.1 == y && to.0 == x);
+        for (index, &point) in points.iter().enumerate() {
+            let (x, y) = point;
+            let previous = points[index.saturating_sub(1)];
+            let next = *points.get(index + 1).unwrap_or(&point);
+
+            // A corner may take at most half of each line that meets there.
+            let turns = (previous.0 == x && next.1 == y) || (previous.1 == y && next.0 == x);
             let length = |(px, py): (f64, f64)| (px - x).abs() + (py - y).abs();
-            let r = if turns { RADIUS.min(length(from).min(length(to)) / 2.0) } else { 0.0 };
+            let r = if turns { RADIUS.min(length(previous).min(length(next)) / 2.0) } else { 0.0 };
             let toward = |(px, py): (f64, f64)| {
                 format!("{} {}", n(x + (px - x).clamp(-r, r)), n(y + (py - y).clamp(-r, r)))
             };
-            d.push(if i == 0 { 'M' } else { 'L' });
-            d.push_str(&toward(from));
+
+            d.push(if index == 0 { 'M' } else { 'L' });
+            d.push_str(&toward(previous));
             if r > 0.0 {
-                d.push_str(&format!("Q{} {} {}", n(x), n(y), toward(to)));
+                d.push_str(&format!("Q{} {} {}", n(x), n(y), toward(next)));
             }
         }
         self.path(d, class);
@@ -166,8 +172,8 @@ impl Painter {
         self.name_in_box(x, y, NameBox { whole: text.into(), width: w, lines: 1 }, style);
     }
 
-    /// Draws a text that is cut in the middle if it's too wide. For a name, `Scene::fit_names` later
-    /// replaces that with a better label.
+    /// Draws a text that is cut in the middle if it's too wide. For a name, `Scene::fit_names`
+    /// later replaces that with a better label.
     pub(crate) fn name_in_box(&mut self, x: f64, y: f64, name_box: NameBox, style: TextStyle) {
         let text = fit(&name_box.whole, name_box.width, style);
         self.runs(x, y, vec![Run { text, style, gap: 0.0, name_box: Some(name_box) }]);
@@ -206,7 +212,8 @@ impl Painter {
         (w, h): (f64, f64),
         class: impl Into<Class>,
     ) {
-        let (w, h) = (w.max(0.0), h.max(0.0));
+        let w = w.max(0.0);
+        let h = h.max(0.0);
         self.shapes.push(Shape::Glyph { name: name.into(), x, y, w, h, class: class.into() });
     }
 }
@@ -226,20 +233,26 @@ impl Shape {
 
     /// Returns a text's bounding box as left, top, right and bottom, or `None` for other shapes.
     pub fn text_box(&self) -> Option<[f64; 4]> {
+        /// How far text reaches above and below its baseline, as fractions of the font size.
+        const ASCENT: f64 = 0.74;
+        const DESCENT: f64 = 0.21;
+
         let Shape::Text { x, y, runs, .. } = self else { return None };
-        let (mut w, mut high) = (0.0, 0.0_f64);
+        let mut w = 0.0;
+        let mut size = 0.0_f64;
         for run in runs {
             let widths = run.text.split('\n').map(|line| width_of(line, run.style));
             w += run.gap + widths.fold(0.0, f64::max);
-            high = high.max(run.style.size());
+            size = size.max(run.style.size());
         }
+
         let left = match runs.first()?.style.anchored_at() {
             Anchor::Left => *x,
             Anchor::Center => x - w / 2.0,
             Anchor::Right => x - w,
         };
         let spread = runs[0].spread();
-        Some([left, y - spread - high * 0.74, left + w, y + spread + high * 0.21])
+        Some([left, y - spread - size * ASCENT, left + w, y + spread + size * DESCENT])
     }
 
     /// Returns the x coordinate of a text's anchor, which stays fixed when the text is shortened.
@@ -249,20 +262,27 @@ impl Shape {
 
     /// Shortens a text to fit between `left` and `right`, starting with its widest run.
     pub fn shorten(&mut self, left: f64, right: f64) {
-        for _ in 0..4 {
-            let Some([l, _, r, _]) = self.text_box() else { return };
+        /// Each attempt shortens one run.
+        const ATTEMPTS: usize = 4;
+
+        for _ in 0..ATTEMPTS {
+            let Some([text_left, _, text_right, _]) = self.text_box() else { return };
             let Shape::Text { runs, .. } = self else { return };
+
             // Centered text shrinks on both sides.
             let sides = if runs[0].style.anchored_at() == Anchor::Center { 2.0 } else { 1.0 };
-            let excess = sides * (left - l).max(r - right);
+            let excess = sides * (left - text_left).max(text_right - right);
             if excess <= 0.0 {
                 return;
             }
-            let wide = |run: &Run| width_of(&run.text, run.style);
-            let Some(run) = runs.iter_mut().max_by(|a, b| wide(a).total_cmp(&wide(b))) else {
+
+            let width_of_run = |run: &Run| width_of(&run.text, run.style);
+            let Some(run) =
+                runs.iter_mut().max_by(|a, b| width_of_run(a).total_cmp(&width_of_run(b)))
+            else {
                 return;
             };
-            let width = (wide(run) - excess).max(0.0);
+            let width = (width_of_run(run) - excess).max(0.0);
             run.text = fit(&run.text, width, run.style);
             if let Some(name_box) = &mut run.name_box {
                 name_box.width = width;

@@ -59,8 +59,12 @@ pub fn reworded(board: &Board, words: &str) -> Board {
         reword(&mut item.label);
         reword(&mut item.name);
         reword(&mut item.state.note);
-        item.gauges.iter_mut().for_each(|gauge| reword(&mut gauge.text));
-        item.edges.iter_mut().for_each(|edge| reword(&mut edge.word));
+        for gauge in &mut item.gauges {
+            reword(&mut gauge.text);
+        }
+        for edge in &mut item.edges {
+            reword(&mut edge.word);
+        }
         for tag in &mut item.tags {
             reword(&mut tag.value);
             // A Service's tag keys are fixed, not user-controlled.
@@ -76,7 +80,9 @@ pub fn reworded(board: &Board, words: &str) -> Board {
     });
 
     let mut grid = (*board.grid).clone();
-    grid.blocks.iter_mut().for_each(|block| reword(&mut block.name));
+    for block in &mut grid.blocks {
+        reword(&mut block.name);
+    }
     let original = &board.answer;
     let answer = Answer { text: words.into(), why: words.into(), ..(**original).clone() };
 

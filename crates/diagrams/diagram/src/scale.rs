@@ -23,6 +23,8 @@ const HALF_SCALE_SHARE_MIN: f64 = 0.7;
 /// The height below which a phone's diagrams leave out parts. Above a card, a stage scrolls instead.
 const PHONE_STAGE_H_MIN: f64 = 436.0;
 const SCALE_MAX: f64 = 3.0;
+/// A scale is a multiple of one such step.
+const STEPS_PER_UNIT: f64 = 20.0;
 /// The scale at which the smallest text is 16 pixels, for reading from a distance.
 pub const PROJECTED_SCALE: f64 = 4.0 / 3.0;
 
@@ -33,7 +35,7 @@ pub fn scale_for(pane: Size) -> f64 {
 
 fn scale_within(pane: Size, layout_min: Size) -> f64 {
     let fitting = (pane.w / layout_min.w).min(pane.h / layout_min.h);
-    ((fitting * 20.0).floor() / 20.0).clamp(1.0, SCALE_MAX)
+    ((fitting * STEPS_PER_UNIT).floor() / STEPS_PER_UNIT).clamp(1.0, SCALE_MAX)
 }
 
 /// Lays out a diagram for a pane at one scale.
@@ -51,8 +53,8 @@ pub fn fill(
     fill_between(board, pane, scale_min..=scale_for(pane), layout)
 }
 
-/// Like [`fill`], for a stage of a scene. An audience can't scroll, so a diagram that doesn't fit at
-/// the projected scale isn't enlarged.
+/// Like [`fill`], for a stage of a scene. An audience can't scroll, so a diagram that doesn't fit
+/// at the projected scale isn't enlarged.
 pub fn fill_stage(board: &Board, pane: Size, layout: &dyn Fn(Size) -> Scene) -> (Scene, f64) {
     let is_phone = Area { w: pane.w, ..Area::default() }.is_narrow();
     let projected = if board.is_half {
@@ -85,7 +87,7 @@ fn fill_between(
 ) -> (Scene, f64) {
     let (scale_min, largest) = scales.into_inner();
     // A crowded diagram needs all the space, and is costly to lay out several times.
-    if board.len() >= BATCH_FROM || largest < scale_min + 0.05 {
+    if board.len() >= BATCH_FROM || largest < scale_min + 1.0 / STEPS_PER_UNIT {
         return (at_scale(pane, scale_min, layout), scale_min);
     }
 
@@ -99,7 +101,8 @@ fn fill_between(
 
         // If the diagram scrolls at every scale, the smallest shows the most.
         let smaller = candidate(scale);
-        if loss(&smaller) < loss(&best) || loss(&best).0 || best.0.folding == Folding::Counts {
+        let (best_scrolls, best_folding) = loss(&best);
+        if loss(&smaller) < loss(&best) || best_scrolls || best_folding == Folding::Counts {
             best = smaller;
         }
     }

@@ -111,7 +111,8 @@ pub struct Scene {
     pub links: Vec<Link>,
     /// The decision that is drawn. The page plays its steps when it changes.
     pub decision: Option<DecisionId>,
-    /// The counts of left-out objects that a caption gives, because there is no room for their buttons.
+    /// The counts of left-out objects that a caption gives, because there is no room for their
+    /// buttons.
     pub(crate) caption_counts: Vec<Overflow>,
     /// The places of counts that stand for the items with these keys.
     pub(crate) counted_in: Vec<(Area, Vec<Key>)>,
@@ -134,7 +135,8 @@ pub(crate) fn far((x, y): (f64, f64), dx: f64, dy: f64) -> Option<f64> {
     /// More than any distance in a diagram.
     const LAST_RESORT: f64 = 1e6;
 
-    let (ahead, aside) = (x * dx + y * dy, (x * dy).abs() + (y * dx).abs());
+    let ahead = x * dx + y * dy;
+    let aside = (x * dy).abs() + (y * dx).abs();
     // Items are wide, so the one above can be much closer than the next one in the row.
     let leaves_row = dx != 0.0 && aside > ahead;
     (ahead > 1.0).then_some(ahead + 2.0 * aside + if leaves_row { LAST_RESORT } else { 0.0 })
@@ -181,9 +183,12 @@ impl Scene {
         let mut painter = Painter::default();
         shapes(&mut painter);
         self.place_fields(&item.key, (x, y), painter.fields);
+
         self.index.insert(Rc::from(item.key.as_str()), self.parts.len());
         // The page draws rings around a figure, and SVG rejects negative sizes.
-        let (w, h, r) = (w.max(0.0), h.max(0.0), r.max(0.0));
+        let w = w.max(0.0);
+        let h = h.max(0.0);
+        let r = r.max(0.0);
         let item = Some(item.clone());
         let class = class.into();
         let figure = Figure {
@@ -246,7 +251,9 @@ impl Scene {
 
     /// Returns whether pulses are hidden at a point.
     pub fn is_covered(&self, (x, y): (f64, f64)) -> bool {
-        self.covers.iter().any(|[l, t, r, b]| x > *l && x < *r && y > *t && y < *b)
+        self.covers
+            .iter()
+            .any(|[left, top, right, bottom]| x > *left && x < *right && y > *top && y < *bottom)
     }
 
     /// Finishes the scene: computes its size and shortens overflowing text.
@@ -287,6 +294,7 @@ impl Scene {
         let mut items = self.figures().filter(|figure| figure.item.is_some());
         let Some(from) = key.and_then(|key| self.figure(key)) else { return items.next() };
         let current = from.item.as_ref()?;
+
         let (x, y) = from.center();
         let score = |figure: &Figure| {
             let (px, py) = figure.center();

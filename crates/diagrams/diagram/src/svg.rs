@@ -3,9 +3,10 @@
 
 use std::fmt::Write as _;
 
-use protocol::{Answer, Effect};
+use protocol::{Answer, Effect, StatusIcon};
 
 use crate::area::{Area, Point};
+use crate::diagrams::MARGIN;
 use crate::marks::{DEFS, mark_name};
 use crate::painter::{Run, Shape, n};
 use crate::scene::{Part, Scene};
@@ -25,9 +26,17 @@ pub const STYLE: &str = concat!(
 /// is escaped.
 pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
     const LINE: f64 = 25.0;
+    const LINES_MAX: usize = 4;
+    const FIRST_BASELINE: f64 = 34.0;
+    const ICON_Y: f64 = 17.0;
+    /// The left edge of a headline that follows a status icon.
+    const AFTER_ICON_X: f64 = 54.0;
+
     let name = mark_name(answer.mark);
-    let left = if name == "plain" { 24.0 } else { 54.0 };
-    let lines = crate::text::lines(&answer.text, scene.w - left - 24.0, T20.bold(), 4);
+    let has_icon = answer.mark != StatusIcon::Plain;
+    let left = if has_icon { AFTER_ICON_X } else { MARGIN };
+    let lines = crate::text::lines(&answer.text, scene.w - left - MARGIN, T20.bold(), LINES_MAX);
+
     // A layout reserves one headline line. Further lines extend the image upward.
     let top = LINE * (1.0 - lines.len() as f64);
     let w = scene.w;
@@ -41,15 +50,17 @@ pub fn svg(scene: &Scene, answer: &Answer, style: &str) -> String {
         escaped(style),
     );
 
-    if name != "plain" {
-        let y = top + 17.0;
+    if has_icon {
+        let y = top + ICON_Y;
         write(
             &mut out,
-            format_args!("<use href=\"#m-{name}\" x=\"24\" y=\"{y}\" width=\"20\" height=\"20\"/>"),
+            format_args!(
+                "<use href=\"#m-{name}\" x=\"{MARGIN}\" y=\"{y}\" width=\"20\" height=\"20\"/>"
+            ),
         );
     }
     for (i, line) in lines.iter().enumerate() {
-        let y = top + 34.0 + i as f64 * LINE;
+        let y = top + FIRST_BASELINE + i as f64 * LINE;
         let text = escaped(line);
         write(&mut out, format_args!("<text x=\"{left}\" y=\"{y}\" class=\"t20 b\">{text}</text>"));
     }
@@ -84,13 +95,13 @@ pub fn svg_text(scene: &Scene, answer: &Answer) -> String {
 pub(crate) fn put_parts(out: &mut String, parts: &[Part]) {
     for part in parts {
         match part {
-            Part::Loose(shapes) => shapes.iter().for_each(|shape| put(out, shape)),
+            Part::Loose(shapes) => put_all(out, shapes),
             Part::Figure(figure) => {
                 let x = n(figure.x);
                 let y = n(figure.y);
                 let class = escaped(&figure.class);
                 write(out, format_args!("<g class=\"{class}\" transform=\"translate({x} {y})\">"));
-                figure.shapes.iter().for_each(|shape| put(out, shape));
+                put_all(out, &figure.shapes);
                 out.push_str("</g>");
             }
         }
@@ -104,7 +115,7 @@ pub fn markup(title: &str, shapes: &[Shape]) -> String {
     if !title.is_empty() {
         write(&mut out, format_args!("<title>{}</title>", escaped(title)));
     }
-    shapes.iter().for_each(|shapes| put(&mut out, shapes));
+    put_all(&mut out, shapes);
     out
 }
 
@@ -121,17 +132,25 @@ fn put_text(out: &mut String, (x, y): Point, class: &str, runs: &[Run]) {
         let mut lines = text.split('\n').map(escaped);
         write(out, format_args!("{style}{space}{class}\">{}", lines.next().unwrap_or_default()));
         for line in lines {
-            let (x, pitch) = (n(x), n(crate::text::name_pitch(*style)));
+            let x = n(x);
+            let pitch = n(crate::text::name_pitch(*style));
             write(out, format_args!("<tspan x=\"{x}\" dy=\"{pitch}\">{line}</tspan>"));
         }
     } else {
         write(out, format_args!("{class}\">"));
         for Run { text, style, gap, .. } in runs {
-            let (gap, text) = (n(*gap), escaped(text));
+            let gap = n(*gap);
+            let text = escaped(text);
             write(out, format_args!("<tspan class=\"{style}\" dx=\"{gap}\">{text}</tspan>"));
         }
     }
     out.push_str("</text>");
+}
+
+fn put_all(out: &mut String, shapes: &[Shape]) {
+    for shape in shapes {
+        put(out, shape);
+    }
 }
 
 fn put(out: &mut String, shape: &Shape) {
@@ -189,8 +208,11 @@ fn put_knob(out: &mut String, knob: &Knob) {
         _ => ("knob", "line-icon accent"),
     };
     let visibility = if knob.is_on_demand { " on-demand" } else { "" };
-    let (class, icon_class) = (format!("{class}{visibility}"), format!("{icon_class}{visibility}"));
-    let (x, y, r) = (knob.area.center_x(), knob.area.center_y(), knob.area.w / 2.0);
+    let class = format!("{class}{visibility}");
+    let icon_class = format!("{icon_class}{visibility}");
+    let x = knob.area.center_x();
+    let y = knob.area.center_y();
+    let r = knob.area.w / 2.0;
     put(out, &Shape::Circle { x, y, r: (r - 0.8).max(0.0), class: class.into() });
 
     let Area { x, y, w, h } = knob.area.centered(r * 1.15, r * 1.15);

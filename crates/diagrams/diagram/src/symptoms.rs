@@ -1,7 +1,8 @@
 //! Hides the causes of faults, for exams and lesson steps in which the learner has to find them.
 //!
-//! A symptom is what `kubectl get` or a client would report, such as Pending or 503. A cause is what
-//! Orrery concludes by comparing objects. Layouts that word a cause check `Board::hides_causes`.
+//! A symptom is what `kubectl get` or a client would report, such as Pending or 503. A cause is
+//! what Orrery concludes by comparing objects. Layouts that word a cause check
+//! `Board::hides_causes`.
 
 use std::rc::Rc;
 
@@ -15,9 +16,9 @@ use protocol::{Fit, Item, Kind, Model, Op, State, StatusIcon, View, ViewFrame};
 
 use crate::board::Board;
 
-/// Returns whether a diagram's very shape points at causes: it draws a component's decision, the hop
-/// at which a request failed, or the verdicts of selectors or policies. [`symptoms_only`] can only
-/// remove the words from such a diagram.
+/// Returns whether a diagram's very shape points at causes: it draws a component's decision, the
+/// hop at which a request failed, or the verdicts of selectors or policies. [`symptoms_only`] can
+/// only remove the words from such a diagram.
 pub fn explains_faults(view: View) -> bool {
     view.is_inside() || matches!(view, View::Labels | View::NetworkPolicies)
 }
@@ -104,7 +105,11 @@ fn conceal_model(item: &mut Item) {
             item.state = no_status;
             item.edges.clear();
         }
-        Model::Service(service) => service.ports.iter_mut().for_each(|port| port.is_wrong = false),
+        Model::Service(service) => {
+            for port in &mut service.ports {
+                port.is_wrong = false;
+            }
+        }
         // The status may name a port that the Pods don't listen on.
         Model::ClusterService(_) | Model::Tile(_)
             if item.kind == Kind::Service && mark == StatusIcon::NotReady =>

@@ -1,5 +1,5 @@
-//! Marks the objects that are terminating, in any diagram: a dashed outline and a badge, and the word
-//! in place of a caption. A Pod's pill shows that by itself.
+//! Marks the objects that are terminating, in any diagram: a dashed outline and a badge, and the
+//! word in place of a caption. A Pod's pill shows that by itself.
 
 use std::rc::Rc;
 
@@ -27,7 +27,8 @@ pub fn mark(scene: &mut Scene) {
             painter.rounded(figure.area().local(), figure.r, "terminating-outline");
 
             // The other corner is for a lesson's flag and a branch's badge.
-            let (edge, size) = (2.0 - BADGE, 2.0 * BADGE);
+            let edge = 2.0 - BADGE;
+            let size = 2.0 * BADGE;
             painter.rect(edge, edge, size, size, BADGE, "fill-card");
             painter.mark(StatusIcon::Terminating, edge, edge, size);
             Rc::make_mut(figure).shapes.extend(painter.shapes);

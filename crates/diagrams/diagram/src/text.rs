@@ -17,6 +17,8 @@ const TRACKING: f64 = -0.015;
 const BOLD: f64 = 1.045;
 /// The width of a monospace character, as a fraction of the font size.
 const MONO: f64 = 0.602;
+/// Added to a width, so that a rounding error doesn't cut a text that fits exactly.
+pub const ROUNDING: f64 = 0.01;
 
 /// Returns a conservative estimate of a text's width.
 pub fn width_of(text: &str, style: TextStyle) -> f64 {
@@ -58,8 +60,10 @@ pub fn fit(text: &str, width: f64, style: TextStyle) -> String {
         }
     }
 
+    // The end is as long as the random suffix of a generated name.
+    const END_LEN: usize = 5;
     let chars: Vec<char> = text.chars().collect();
-    let tail = chars.len().saturating_sub(5);
+    let tail = chars.len().saturating_sub(END_LEN);
     let end: String = chars[tail..].iter().collect();
     let room = width - width_of("…", style) - width_of(&end, style);
     let mut start = String::new();
@@ -82,7 +86,8 @@ pub fn begin(text: &str, width: f64, style: TextStyle) -> String {
 
 /// Returns the longest prefix that fits `width` together with an ellipsis.
 fn first_of(text: &str, width: f64, style: TextStyle) -> String {
-    let (mut out, mut used) = (String::new(), width_of("…", style));
+    let mut out = String::new();
+    let mut used = width_of("…", style);
     for c in text.chars() {
         used += width_of(c.encode_utf8(&mut [0; 4]), style);
         if used > width {
@@ -108,9 +113,10 @@ pub fn lines(text: &str, width: f64, style: TextStyle, most: usize) -> Vec<Strin
     lines.iter().map(|line| fit(line, width, style)).collect()
 }
 
-/// Breaks a text into at most `lines_max` lines: between words, or else between the parts of a name.
+/// Breaks a text into at most `lines_max` lines: between words, or else between the parts of a
+/// name.
 pub fn break_lines(text: &str, width: f64, style: TextStyle, lines_max: usize) -> Vec<String> {
-    let fits = |text: &str| width_of(text.trim_end(), style) <= width + 0.01;
+    let fits = |text: &str| width_of(text.trim_end(), style) <= width + ROUNDING;
     let words = text.split_inclusive(' ');
     let pieces = words.flat_map(|word| if fits(word) { vec![word] } else { parts_of(word) });
 

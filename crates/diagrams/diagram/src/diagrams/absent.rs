@@ -20,13 +20,17 @@ use crate::style::{T13, T14, T15};
 use crate::text::fit;
 
 const WIDTH_MAX: f64 = 360.0;
+/// The height of the placeholder, and the baselines of its two lines.
 const HEIGHT: f64 = 72.0;
+const NAME_BASELINE: f64 = 32.0;
+const STATUS_BASELINE: f64 = 52.0;
 const RADIUS: f64 = 8.0;
 const GAP: f64 = 12.0;
 /// The minimum size of a region with Pods, and the height of its title.
 const REGION_W_MIN: f64 = 260.0;
 const REGION_H_MIN: f64 = 92.0;
 const TITLE_H: f64 = 50.0;
+const TITLE_PADDING_Y: f64 = 5.0;
 
 /// Returns the placeholder of the diagram's object, or `None` if the object exists.
 pub fn object(board: &Board) -> Option<&Rc<Item>> {
@@ -45,13 +49,14 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let top = if has_orphans { area.y } else { area.centered(area.w, HEIGHT).y };
     scene.item(item, [left, top, width, HEIGHT, RADIUS], "absent", |painter| {
         painter.rect(0.0, 0.0, width, HEIGHT, RADIUS, "outline-absent");
+        let name = fit(&item.label, width - MARGIN, T15.bold());
+        painter.text(width / 2.0, NAME_BASELINE, name, T15.bold().centered());
         painter.text(
             width / 2.0,
-            32.0,
-            fit(&item.label, width - MARGIN, T15.bold()),
-            T15.bold().centered(),
+            STATUS_BASELINE,
+            item.state.word.as_str(),
+            T13.quiet().centered(),
         );
-        painter.text(width / 2.0, 52.0, item.state.word.as_str(), T13.quiet().centered());
     });
     scene.h = top + HEIGHT;
 
@@ -77,6 +82,7 @@ fn draw_orphans(scene: &mut Scene, board: &Board, absent: &Rc<Item>, area: Area)
     };
     let kind = if first.kind == Kind::Job { "Job" } else { "ReplicaSet" };
 
+    // The owners with the most Pods get the regions. The others are counted, with their Pods.
     base::sort::by_key(&mut owners, |owner| Reverse((owner.is_subject, pods(owner).len())));
     let shown = count_fitting(area.w, REGION_W_MIN, GAP).clamp(1, owners.len());
     let mut hidden = Vec::new();
@@ -99,7 +105,7 @@ fn draw_orphans(scene: &mut Scene, board: &Board, absent: &Rc<Item>, area: Area)
             let heading =
                 Heading { glyph: glyph_of(owner.kind), caption: &caption, name: &owner.label };
             painter.region(region, Look::Normal);
-            painter.heading(Area { h: TITLE_H, ..region }.padded(GAP, 5.0), heading);
+            painter.heading(Area { h: TITLE_H, ..region }.padded(GAP, TITLE_PADDING_Y), heading);
         });
         draw_pods(scene, board, owner, region);
     }

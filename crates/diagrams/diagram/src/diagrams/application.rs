@@ -42,11 +42,13 @@ const MARGIN_Y: f64 = 6.0;
 /// The padding of a namespace's panel, the height of its header, and the gap between panels.
 const TRAY_PADDING: f64 = 14.0;
 const TRAY_HEADER: f64 = 36.0;
+const TRAY_RADIUS: f64 = 12.0;
 const TRAY_GAP: f64 = 12.0;
 /// How far a graph may reach into the padding on its right before it's laid out again.
 const OVERHANG_MAX: f64 = 8.0;
 /// The line height of the note on a map without calls.
 const NOTE_LINE: f64 = 16.0;
+const NOTE_LINES_MAX: usize = 3;
 /// A smaller change in size, such as from a scroll bar, keeps the layout.
 const RESIZE_MIN: f64 = 20.0;
 /// The share of the space that a richer level may fill before the map returns to it.
@@ -92,10 +94,12 @@ pub struct MapMemory {
     pub is_due: bool,
     /// Whether the last frame had the same size as the one before, so that cards may slide.
     pub is_same_room: bool,
+    /// The space of the last full layout, and the level that the user had chosen for it.
     room: Option<Size>,
     chosen: Option<Level>,
     namespaces: BTreeMap<String, BandPlans>,
-    /// The height kept for a note above the map. It stays when the note goes, so that no card moves.
+    /// The height kept for a note above the map. It stays when the note goes, so that no card
+    /// moves.
     note_h: f64,
     /// Whether the last full layout fit the space.
     did_fit: bool,
@@ -128,9 +132,11 @@ pub fn map(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapM
 }
 
 fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemory) -> Scene {
-    let mut cards: Vec<CardView> = board.items().filter_map(|it| CardView::of(board, it)).collect();
+    let mut cards: Vec<CardView> =
+        board.items().filter_map(|item| CardView::of(board, item)).collect();
     base::sort::by_key(&mut cards, |view| (&view.item.namespace, &view.item.name));
     let workloads = cards.iter().filter(|view| view.card.role == Role::Workload).count();
+
     let room = Size { w: size.w - 2.0 * MARGIN_X, h: size.h - TOP - 2.0 * MARGIN_Y };
     let is_same_room = memory.room.is_some_and(|old| {
         (old.w - room.w).abs() <= RESIZE_MIN && (old.h - room.h).abs() <= RESIZE_MIN
@@ -176,12 +182,18 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     memory.is_same_room = is_same_room;
 
     let mut scope = Scope { all: &cards, hubs: stubs::hubs(&cards), level: memory.level, room };
-    let kept = is_same_view.then(|| update(&scope, options.now_ms, memory)).flatten();
+    let mut kept = if is_same_view { update(&scope, options.now_ms, memory) } else { None };
+
+    // A full layout waits while the pointer is on a card, or a deleted card's spot is held.
     let mut plans = memory.namespaces.values().flat_map(|namespace| &namespace.plans);
     let is_holding = is_steady && plans.any(Plan::is_holding);
-    let kept = kept.filter(|_| !memory.is_due || options.is_pointed_at || is_holding);
+    if memory.is_due && !options.is_pointed_at && !is_holding {
+        kept = None;
+    }
     let mut panels = kept.unwrap_or_else(|| {
-        (memory.room, memory.chosen, memory.note_h) = (Some(room), chosen, note_h);
+        memory.room = Some(room);
+        memory.chosen = chosen;
+        memory.note_h = note_h;
         let room = Size { h: room.h - note_h, ..room };
         arrange(&mut scope, room, is_steady.then_some(memory.level), memory)
     });
@@ -192,6 +204,7 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
     paint(&mut scene, board, &mut panels, options.selected, memory);
     scene.w = if scene.w > size.w { scene.w + MARGIN_X } else { size.w };
 
+    // A healthy map starts at the top card of the first column.
     let first_band = panels.iter().flatten().take(1).flat_map(|band| &band.nodes);
     let first_cards = first_band.filter(|node| matches!(node.body, Body::Card(_)));
     let entry = first_cards.min_by_key(|node| (node.column, node.y as i64));
@@ -201,7 +214,11 @@ fn draw(board: &Board, size: Size, options: MapOptions<'_>, memory: &mut MapMemo
 
 /// Returns the lines that explain why several workloads have no calls between them.
 fn note(workloads: usize, has_calls: bool, width: f64) -> Vec<String> {
-    if workloads > 1 && !has_calls { lines(t!("map-no-calls"), width, T12, 3) } else { Vec::new() }
+    if workloads > 1 && !has_calls {
+        lines(t!("map-no-calls"), width, T12, NOTE_LINES_MAX)
+    } else {
+        Vec::new()
+    }
 }
 
 fn draw_note(scene: &mut Scene, (x, y): (f64, f64), note: Vec<String>) {
@@ -223,7 +240,8 @@ fn tray_extra(trays: usize) -> Size {
     }
 }
 
-/// Fits the cards into the remembered layout. Returns `None` if the namespaces or bands have changed.
+/// Fits the cards into the remembered layout. Returns `None` if the namespaces or bands have
+/// changed.
 fn update<'a>(scope: &Scope<'a>, now_ms: f64, memory: &mut MapMemory) -> Option<Vec<Bands<'a>>> {
     let mut panels = Vec::new();
     for group in by_namespace(scope.all) {
@@ -238,6 +256,7 @@ fn update<'a>(scope: &Scope<'a>, now_ms: f64, memory: &mut MapMemory) -> Option<
         panels.push(bands);
     }
 
+    // Once more than a quarter of the cards has changed, the old positions are no longer good.
     memory.is_due |= memory.changes > (scope.all.len() / 4).max(1);
     (panels.len() == memory.namespaces.len()).then_some(panels)
 }
@@ -252,12 +271,15 @@ fn arrange<'a>(
 ) -> Vec<Bands<'a>> {
     let extra = tray_extra(by_namespace(scope.all).count());
     scope.room = Size { w: room.w - extra.w, h: room.h - extra.h };
-    let (mut panels, mut rows) = (Vec::new(), Vec::new());
+    let mut panels = Vec::new();
+    let mut rows = Vec::new();
+
     for level in [Level::Standard, Level::Compact] {
         if memory.chosen.is_some_and(|chosen| chosen != level) {
             continue;
         }
         scope.level = level;
+
         // Unbroken edges say more than richer cards, so only the last level wraps.
         let may_wrap = level == memory.chosen.unwrap_or(Level::Compact);
         let panel = |group: &'a [CardView<'a>]| {
@@ -269,19 +291,22 @@ fn arrange<'a>(
 
         let share = if before.is_some_and(|before| level < before) { RICHER_SHARE } else { 1.0 };
         memory.level = level;
-        memory.did_fit = rows.iter().all(|(_, row)| row.w <= room.w * share)
+        memory.did_fit = rows.iter().all(|row| row.size.w <= room.w * share)
             && stacked_height(&rows) <= room.h * share;
         if memory.did_fit {
             break;
         }
     }
 
-    (memory.changes, memory.is_due) = (0, false);
+    memory.changes = 0;
+    memory.is_due = false;
     memory.layouts += 1;
     memory.namespaces.clear();
+
+    // The rows share the spare height equally, and the panels of a row its spare width.
     let spare_h = ((room.h - stacked_height(&rows)).max(0.0) / rows.len() as f64).floor();
     let mut unplaced = panels.iter_mut();
-    for (row, (count, size)) in rows.into_iter().enumerate() {
+    for (row, PanelRow { count, size }) in rows.into_iter().enumerate() {
         let spare_w = ((room.w - size.w).max(0.0) / count as f64).floor();
         for bands in unplaced.by_ref().take(count) {
             let area = Size { w: bands::size(bands).w + spare_w, h: size.h - extra.h + spare_h };
@@ -291,24 +316,30 @@ fn arrange<'a>(
     panels
 }
 
-/// Wraps panels into rows. Returns each row's number of panels and size.
-fn wrap(panels: &[Bands<'_>], extra: Size, width: f64) -> Vec<(usize, Size)> {
-    let mut rows: Vec<(usize, Size)> = Vec::new();
+/// A row of namespaces' panels.
+struct PanelRow {
+    count: usize,
+    size: Size,
+}
+
+/// Wraps panels into rows. `extra` is the space that each adds around its graph.
+fn wrap(panels: &[Bands<'_>], extra: Size, width: f64) -> Vec<PanelRow> {
+    let mut rows: Vec<PanelRow> = Vec::new();
     for size in panels.iter().map(|bands| bands::size(bands)) {
-        let (w, h) = (size.w + extra.w, size.h + extra.h);
-        match rows.last_mut().filter(|(_, row)| row.w + TRAY_GAP + w <= width) {
-            Some((count, row)) => {
-                *count += 1;
-                *row = Size { w: row.w + TRAY_GAP + w, h: row.h.max(h) };
+        let panel = Size { w: size.w + extra.w, h: size.h + extra.h };
+        match rows.last_mut() {
+            Some(row) if row.size.w + TRAY_GAP + panel.w <= width => {
+                row.count += 1;
+                row.size = Size { w: row.size.w + TRAY_GAP + panel.w, h: row.size.h.max(panel.h) };
             }
-            None => rows.push((1, Size { w, h })),
+            _ => rows.push(PanelRow { count: 1, size: panel }),
         }
     }
     rows
 }
 
-fn stacked_height(rows: &[(usize, Size)]) -> f64 {
-    rows.iter().map(|(_, row)| row.h + TRAY_GAP).sum::<f64>() - TRAY_GAP
+fn stacked_height(rows: &[PanelRow]) -> f64 {
+    rows.iter().map(|row| row.size.h + TRAY_GAP).sum::<f64>() - TRAY_GAP
 }
 
 /// Draws the panels, edges and cards.
@@ -319,10 +350,13 @@ fn paint(
     selected: Option<&str>,
     memory: &MapMemory,
 ) {
-    let (has_trays, extra) = (panels.len() > 1, tray_extra(panels.len()));
+    let has_trays = panels.len() > 1;
+    let extra = tray_extra(panels.len());
+    // Selecting a part of a card highlights the card's edges.
     let selected =
-        selected.map(|key| board.item(key).and_then(|it| it.parent.as_deref()).unwrap_or(key));
+        selected.map(|key| board.item(key).and_then(|item| item.parent.as_deref()).unwrap_or(key));
     let plans_of = |bands: &Bands| &memory.namespaces[bands[0].namespace];
+
     let mut y = TOP + MARGIN_Y + memory.note_h;
     for row in panels.chunk_by_mut(|a, b| plans_of(a).row == plans_of(b).row) {
         let separate = |bands: &mut Bands| -> Vec<f64> {
@@ -370,31 +404,46 @@ fn paint_band(scene: &mut Scene, band: &Graph<'_>, selected: Option<&str>, on_tr
 
 /// Draws a namespace's panel. Its header is the namespace's figure.
 fn tray(scene: &mut Scene, board: &Board, namespace: &str, [x, y, w, h]: [f64; 4]) {
-    scene.painter().rect(x, y, w, h, 12.0, "map-tray");
+    const HEADER_H: f64 = TRAY_HEADER - 4.0;
+    const PADDING: f64 = 12.0;
+    const BASELINE: f64 = 22.5;
+    const NAME_X: f64 = 34.0;
+    /// The left edge of the totals, less the width of the name.
+    const TOTALS_X: f64 = NAME_X + 10.0;
+    /// The width that the name leaves to the icons and a count.
+    const RESERVED_W: f64 = 72.0;
+    const MARK_SIZE: f64 = 14.0;
+
+    scene.painter().rect(x, y, w, h, TRAY_RADIUS, "map-tray");
     let Some(item) = board.item(&format!("namespace/{namespace}")) else { return };
     let Model::Application(MapItem::Namespace { workloads, pods, failing, .. }) = item.model else {
         return;
     };
-    scene.item(item, [x, y, w, TRAY_HEADER - 4.0, 12.0], "map-header", |painter| {
-        painter.rect(0.0, 0.0, w, TRAY_HEADER - 4.0, 12.0, "hit");
-        painter.glyph("k-namespace", 12.0, 10.0, 16.0);
-        let name_w = width_of(&item.name, T13.bold()).min(w - 72.0);
-        let (totals, problems) =
-            (t!("map-tray-totals", workloads, pods), t!("map-tray-problems", failing));
-        let totals_end = 44.0 + name_w + width_of(&totals, T12);
-        let problems_w = if failing > 0 { width_of(&problems, T12.bold()) + 26.0 } else { 0.0 };
-        painter.fitted(34.0, 22.5, name_w + 1.0, &item.name, T13.bold());
-        let right = if totals_end + problems_w + 12.0 <= w {
-            painter.text(44.0 + name_w, 22.5, totals, T12.quiet());
-            problems
-        } else if failing > 0 {
-            failing.to_string()
-        } else {
-            return painter.text(w - 12.0, 22.5, workloads.to_string(), T12.quiet().right());
-        };
+
+    let totals = t!("map-tray-totals", workloads, pods);
+    let problems = t!("map-tray-problems", failing);
+    let name_w = width_of(&item.name, T13.bold()).min(w - RESERVED_W);
+    let totals_end = TOTALS_X + name_w + width_of(&totals, T12);
+    let problems_w =
+        if failing > 0 { width_of(&problems, T12.bold()) + (MARK_SIZE + PADDING) } else { 0.0 };
+    let has_totals = totals_end + problems_w + PADDING <= w;
+
+    scene.item(item, [x, y, w, HEADER_H, TRAY_RADIUS], "map-header", |painter| {
+        painter.rect(0.0, 0.0, w, HEADER_H, TRAY_RADIUS, "hit");
+        painter.glyph("k-namespace", PADDING, 10.0, 16.0);
+        painter.fitted(NAME_X, BASELINE, name_w + 1.0, &item.name, T13.bold());
+        if has_totals {
+            painter.text(TOTALS_X + name_w, BASELINE, totals, T12.quiet());
+        }
+
+        // A narrow header has only one number: that of the problems, or else of the workloads.
         if failing > 0 {
-            painter.glyph("m-crash", w - 30.0 - width_of(&right, T12.bold()), 11.0, 14.0);
-            painter.text(w - 12.0, 22.5, right, T12.bold().right().ink(Ink::Failed));
+            let text = if has_totals { problems } else { failing.to_string() };
+            let mark_x = w - (PADDING + MARK_SIZE + 4.0) - width_of(&text, T12.bold());
+            painter.glyph("m-crash", mark_x, 11.0, MARK_SIZE);
+            painter.text(w - PADDING, BASELINE, text, T12.bold().right().ink(Ink::Failed));
+        } else if !has_totals {
+            painter.text(w - PADDING, BASELINE, workloads.to_string(), T12.quiet().right());
         }
     });
 }
@@ -411,11 +460,13 @@ pub fn neighbor<'a>(
     let Some(from) = key.and_then(|key| scene.figure(key)) else {
         return scene.figures().find(|figure| parent(figure) == Some(&None));
     };
+
     let (x, y) = from.center();
     let nearest = |level: Option<&Option<String>>| {
-        let others = scene.figures().filter(|it| parent(it) == level && !Rc::ptr_eq(it, from));
+        let others =
+            scene.figures().filter(|other| parent(other) == level && !Rc::ptr_eq(other, from));
         let parent_key = from.item.as_ref().and_then(|item| item.parent.as_deref());
-        let scored = others.filter(|it| it.key() != parent_key).filter_map(|figure| {
+        let scored = others.filter(|other| other.key() != parent_key).filter_map(|figure| {
             let (px, py) = figure.center();
             let ahead = (px - x) * dx + (py - y) * dy;
             let aside = ((px - x) * dy + (py - y) * dx).abs();

@@ -9,6 +9,16 @@ pub use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
 
+/// From this width of the pane, the side margins are wider.
+const WIDE_MARGIN_FROM_W: f64 = 680.0;
+const WIDE_MARGIN: f64 = 20.0;
+const MARGIN: f64 = 12.0;
+/// The space above and below the summary's footer.
+const FOOTER_GAP: f64 = 10.0;
+const FOOTER_MARGIN: f64 = 2.0;
+/// The most levels of items inside each other.
+const NESTING_MAX: usize = 4;
+
 /// Returns a copy of an item's model of one variant, or the default if it has another.
 macro_rules! model {
     ($item:expr, $variant:ident) => {
@@ -26,7 +36,7 @@ impl Area {
     pub(super) fn of(board: &Board, size: Size) -> Area {
         let area = Area::below_caption(board, size);
         let footer = Scene::footer_h(&board.answer, area.w);
-        let footer = if footer > 0.0 { footer + 2.0 } else { 0.0 };
+        let footer = if footer > 0.0 { footer + FOOTER_MARGIN } else { 0.0 };
         Area { h: area.h - footer, ..area }
     }
 
@@ -38,21 +48,27 @@ impl Area {
 
     /// Returns the space inside the margins.
     pub(super) fn inside_margins(size: Size) -> Area {
-        let margin = if size.w < 680.0 { 12.0 } else { 20.0 };
-        Area { x: margin, y: TOP + 12.0, w: size.w - 2.0 * margin, h: size.h - TOP - 24.0 }
+        let margin = if size.w < WIDE_MARGIN_FROM_W { MARGIN } else { WIDE_MARGIN };
+        Area {
+            x: margin,
+            y: TOP + MARGIN,
+            w: size.w - 2.0 * margin,
+            h: size.h - TOP - 2.0 * MARGIN,
+        }
     }
 
-    /// Ends a layout whose content reaches down to `y`: draws the footer, sets the height, and finds
-    /// stand-ins for the items that are left.
+    /// Ends a layout whose content reaches down to `y`: draws the footer, sets the height, and
+    /// finds stand-ins for the items that are left.
     pub(super) fn finish(self, mut scene: Scene, board: &Board, y: f64) -> Scene {
-        let end = scene.footer(&board.answer, [self.x, self.right()], y + 10.0);
-        scene.h = end + 2.0;
+        let end = scene.footer(&board.answer, [self.x, self.right()], y + FOOTER_GAP);
+        scene.h = end + FOOTER_MARGIN;
         stand_in_for_hidden(&mut scene, board);
         scene
     }
 }
 
-/// Lets the nearest drawn ancestor, or else the first figure, stand in for each item that isn't drawn.
+/// Lets the nearest drawn ancestor, or else the first figure, stand in for each item that isn't
+/// drawn.
 pub fn stand_in_for_hidden(scene: &mut Scene, board: &Board) {
     let first = scene.items().next().cloned();
     for item in board.items() {
@@ -60,7 +76,7 @@ pub fn stand_in_for_hidden(scene: &mut Scene, board: &Board) {
             continue;
         }
         let parent = |item: &&Rc<Item>| board.item(item.parent.as_deref()?);
-        let mut ancestors = std::iter::successors(Some(item), parent).take(4);
+        let mut ancestors = std::iter::successors(Some(item), parent).take(NESTING_MAX);
         let drawn = ancestors.find_map(|item| scene.figure(&item.key)?.item.clone());
         if let Some(by) = drawn.as_ref().or(first.as_ref()) {
             scene.stand_in(&item.key, &by.key);
@@ -79,5 +95,5 @@ pub fn children<'a>(
     parent: Option<&str>,
     kind: Kind,
 ) -> impl Iterator<Item = &'a Rc<Item>> {
-    board.children(parent, kind).map(|seat| &seat.item)
+    board.children(parent, kind).map(|slot| &slot.item)
 }

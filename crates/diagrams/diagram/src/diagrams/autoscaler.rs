@@ -41,23 +41,39 @@ const GAP: f64 = 10.0;
 const ARROW_GAP: f64 = 30.0;
 /// The height of the formula, the desired replicas and the adjustment together.
 const TEXT_H: f64 = 62.0;
+/// The workload's share of the space that it divides with the chart, above it and beside it.
+const WORKLOAD_H_SHARE: f64 = 0.48;
+const WORKLOAD_W_SHARE: f64 = 0.45;
+/// The share of a wide card that its slider or its formula gets.
+const RIGHT_SHARE: f64 = 0.56;
+const DIAL_AND_TEXT_H_MAX: f64 = 210.0;
+/// A lower dial becomes a line of text, if there is space for that.
+const DIAL_H_MIN: f64 = 50.0;
+const USAGE_LINE_H: f64 = 18.0;
+/// The space beside the workload's name, and around its Pods.
+const TITLE_INSET: f64 = 12.0;
+const PODS_PADDING: f64 = 9.0;
 
 /// Lays out the Autoscaler diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(hpa) = children(board, None, Kind::Autoscaler).next() else { return scene };
-    let (model, area) = (model!(hpa, Autoscaler), Area::of(board, size));
+    let model = model!(hpa, Autoscaler);
+    let area = Area::of(board, size);
 
     let card = header(hpa, &model, area).draw(&mut scene, board, area);
     let body = area.below(card.bottom() + GAP);
     let is_stacked = area.is_narrow();
+
     let client = children(board, None, Kind::Deployment).next();
     let client_h = if is_stacked { CLIENT_ROW_H } else { CLIENT_H };
     let column_h = CALCULATION_H + if client.is_some() { client_h + GAP / 2.0 } else { 0.0 };
-    let (mut calculation, mut chart) = match is_stacked {
-        true => body.split_top(column_h, GAP),
-        false => body.at_least(column_h.max(CHART_H_MIN)).split_left(CALCULATION_W, GAP),
+    let (mut calculation, mut chart) = if is_stacked {
+        body.split_top(column_h, GAP)
+    } else {
+        body.at_least(column_h.max(CHART_H_MIN)).split_left(CALCULATION_W, GAP)
     };
+
     if let Some(client) = client {
         let (card, below) = calculation.split_top(client_h, GAP / 2.0);
         draw_client(&mut scene, client, model.client_replicas, card);
@@ -72,13 +88,13 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         let region;
         if area.w < WORKLOAD_FROM_W {
             (region, chart) = if chart.h >= PODS_FROM_H {
-                chart.split_top(chart.h * 0.48, GAP)
+                chart.split_top(chart.h * WORKLOAD_H_SHARE, GAP)
             } else {
                 chart.split_top(NAME_H, GAP / 2.0)
             };
         } else {
             let (_, rest) = chart.split_left(ARROW_GAP - GAP, 0.0);
-            (region, chart) = rest.split_left((rest.w * 0.45).max(WORKLOAD_W_MIN), GAP);
+            (region, chart) = rest.split_left((rest.w * WORKLOAD_W_SHARE).max(WORKLOAD_W_MIN), GAP);
 
             let y = region.center_y();
             scene.painter().arrow(&[(calculation.right(), y), (region.x, y)], Look::Active);
@@ -118,20 +134,15 @@ fn draw_client(scene: &mut Scene, client: &Rc<Item>, replicas: u32, area: Area) 
 
         let inner = area.padded(10.0, 4.0);
         let (row, name) = if area.h < CLIENT_H {
-            inner.split_right(inner.w * 0.56, 6.0)
+            inner.split_right(inner.w * RIGHT_SHARE, 6.0)
         } else {
             inner.split_bottom(SLIDER_H, 0.0)
         };
-        painter.kind_and_name(
-            (name.x, name.center_y()),
-            name.w,
-            t!("hpa-label-client"),
-            &client.label,
-        );
+        painter.kind_and_name(name.left_center(), name.w, t!("hpa-label-client"), &client.label);
 
         let (value, slider) = row.split_right(width_of(&count, T18.bold()).max(16.0), 6.0);
         painter.slider(slider, client.handle(HandleKind::Amount));
-        painter.label((value.right(), value.center_y()), value.w, &count, T18.bold().right());
+        painter.label(value.right_center(), value.w, &count, T18.bold().right());
     });
 }
 
@@ -140,15 +151,16 @@ fn draw_calculation(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     painter.panel(area, Look::Normal);
 
     let inner = area.padded(8.0, 8.0);
-    let (text, dial) = match area.w > CALCULATION_W && area.w > 2.0 * area.h {
-        true => inner.split_right(inner.w * 0.56, 4.0),
-        false => inner.centered(inner.w, 210.0).split_bottom(TEXT_H, 4.0),
+    let (text, dial) = if area.w > CALCULATION_W && area.w > 2.0 * area.h {
+        inner.split_right(inner.w * RIGHT_SHARE, 4.0)
+    } else {
+        inner.centered(inner.w, DIAL_AND_TEXT_H_MAX).split_bottom(TEXT_H, 4.0)
     };
-    if dial.h >= 50.0 {
+    if dial.h >= DIAL_H_MIN {
         draw_dial(painter, hpa, dial);
-    } else if dial.h >= 18.0 {
+    } else if dial.h >= USAGE_LINE_H {
         let usage = format!("{} {}", hpa.resource, utilization(hpa));
-        let center = (dial.center_x(), dial.center_y());
+        let center = dial.center();
         painter.label_if_fits(center, dial.w, &usage, T15.bold().centered());
     }
 
@@ -164,7 +176,7 @@ fn draw_calculation(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     let rows = text.centered(text.w, TEXT_H).rows(&[1.0, 1.25, 1.0], 0.0);
     for ((line, style), row) in lines.into_iter().zip(rows) {
         let style = fitting_style(line, row.w, &[style, style.sized(T12)]);
-        painter.label((row.center_x(), row.center_y()), row.w, line, style.centered());
+        painter.label(row.center(), row.w, line, style.centered());
     }
 }
 
@@ -179,7 +191,8 @@ fn draw_dial(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     let (x, y) = (dial.center_x(), dial.bottom());
 
     // Utilization can exceed 100% of requests.
-    let (used, target) = (hpa.percent.unwrap_or(0), hpa.target_percent);
+    let used = hpa.percent.unwrap_or(0);
+    let target = hpa.target_percent;
     let end = used.max(target).max(1).div_ceil(100) * 100;
     let point = |percent: u32, radius: f64| -> Point {
         let angle = std::f64::consts::PI * (1.0 + f64::from(percent) / f64::from(end));
@@ -196,22 +209,20 @@ fn draw_dial(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
         let look = if target > 0 && used > target { Look::Warning } else { Look::Ready };
         painter.path(arc(used), format!("dial {}", look.class()));
     }
-    let mut words = hpa.resource.clone();
+
+    let mut legend = hpa.resource.clone();
     if target > 0 {
         // On a small dial, a tick across the whole arc would look like a needle.
         let start = if radius < 3.0 * STROKE { radius + STROKE / 2.0 } else { radius - 10.0 };
         painter.line(&[point(target, start), point(target, radius + 12.0)], "dial-target");
-        words = t!("hpa-label-target", resource = hpa.resource, percent = target);
+        legend = t!("hpa-label-target", resource = hpa.resource, percent = target);
     }
-    painter.label((x, caption.center_y() + 2.0), area.w, &words, T12.quiet().centered());
+    painter.label((x, caption.center_y() + 2.0), area.w, &legend, T12.quiet().centered());
 
     let value = utilization(hpa);
-    let fits = |class: &TextStyle| width_of(&value, *class) <= 2.0 * radius - 2.0 * STROKE;
-    let class = [T28.bold().centered(), T20.bold().centered()]
-        .into_iter()
-        .find(fits)
-        .unwrap_or(T15.bold().centered());
-    painter.text(x, y - 2.0, value, class);
+    let fits = |style: &TextStyle| width_of(&value, *style) <= 2.0 * radius - 2.0 * STROKE;
+    let style = [T28.bold(), T20.bold()].into_iter().find(fits).unwrap_or(T15.bold());
+    painter.text(x, y - 2.0, value, style.centered());
 }
 
 fn utilization(hpa: &Autoscaler) -> String {
@@ -225,16 +236,14 @@ fn draw_workload(
     hpa: &Autoscaler,
     area: Area,
 ) {
-    let title_h = if area.h >= 200.0 {
-        52.0
-    } else if area.h >= 160.0 {
-        42.0
-    } else {
-        NAME_H
+    let title_h = match area.h {
+        200.0.. => 52.0,
+        160.0.. => 42.0,
+        _ => NAME_H,
     };
-    let title = Area { h: title_h, ..area.inset(12.0) };
+    let title = Area { h: title_h, ..area.inset(TITLE_INSET) };
     let (pods, title) = if area.h > NAME_H {
-        (area.padded(9.0, 9.0).below(area.y + title_h), title)
+        (area.padded(PODS_PADDING, PODS_PADDING).below(area.y + title_h), title)
     } else {
         let (pods, title) = title.split_right(title.w / 2.0, 4.0);
         (pods.padded(0.0, 2.0), title)
@@ -245,7 +254,7 @@ fn draw_workload(
     let card = Card { glyph, name: &workload.label, captions: &captions, ..Card::default() };
     scene.object(workload, area, REGION_RADIUS, &mut |painter, area| {
         painter.region(area, Look::Normal);
-        painter.card_contents(Area { w: title.w, h: title.h, ..area.inset(12.0) }, card);
+        painter.card_contents(Area { w: title.w, h: title.h, ..area.inset(TITLE_INSET) }, card);
     });
 
     PodGrid::of_children(board, workload, &hpa.selector).draw(scene, pods);

@@ -16,6 +16,8 @@ use crate::scene::{Scene, Size};
 use network::Network;
 use system::SystemFilter;
 
+const BOTTOM_MARGIN: f64 = 4.0;
+
 /// The heights of everything but the nodes, which get the rest.
 struct Dimensions {
     /// The height of the diagram from which these apply.
@@ -80,7 +82,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // The summary has no footer here, so that a problem doesn't resize the whole cluster.
     let area = Area::inside_margins(size);
     let [.., lowest] = &DIMENSIONS;
-    let fitting = DIMENSIONS.iter().find(|it| it.from_h <= area.h && !area.is_narrow());
+    let fitting = DIMENSIONS.iter().find(|sizes| sizes.from_h <= area.h && !area.is_narrow());
     let dimensions = fitting.unwrap_or(lowest);
 
     let plane = plane::draw(&mut scene, board, api_server, area, dimensions);
@@ -93,7 +95,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let network_area = Area { y: nodes.bottom, h: network.height(), ..area };
     network.draw(&mut scene, &nodes, plane.load_balancer, network_area);
 
-    scene.h = network_area.bottom() + 4.0;
+    scene.h = network_area.bottom() + BOTTOM_MARGIN;
     super::area::stand_in_for_hidden(&mut scene, board);
     scene
 }

@@ -19,7 +19,7 @@ use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{Look, PANEL_RADIUS, PillStyle};
-use crate::style::{Ink, T12, T14, T15, T24};
+use crate::style::{Ink, T12, T14, T15, T24, TextStyle};
 use crate::text::{fitting_style, width_of};
 
 /// The minimum width. A narrower viewport scrolls.
@@ -27,7 +27,8 @@ pub const LEAST_W: f64 = 280.0;
 /// Below this width, the diagram is stacked, unless it's also lower than `STACKED_FROM_H`.
 const STACKED_BELOW_W: f64 = 520.0;
 const STACKED_FROM_H: f64 = 330.0;
-/// Below this width, columns would cut every name, so the diagram is stacked even if it has to scroll.
+/// Below this width, columns would cut every name, so the diagram is stacked even if it has to
+/// scroll.
 const COLUMNS_W_MIN: f64 = 400.0;
 /// The height that it then takes: with a Pod's file and variable, and without a Pod.
 const SCROLLING_H: f64 = 350.0;
@@ -41,6 +42,29 @@ const CLOCK_H: f64 = 56.0;
 /// The height of the row of other Pods, and of the kubelet when stacked.
 const OTHERS_H: f64 = 24.0;
 const KUBELET_H: f64 = 32.0;
+/// The space above the row of other Pods, and around its caption.
+const OTHERS_GAP: f64 = 6.0;
+
+/// The width of the card with the keys, as a share of the diagram's: for one file, and otherwise.
+const FILE_SOURCE_SHARE: f64 = 0.33;
+const SOURCE_SHARE: f64 = 0.26;
+/// In a small pane, the card keeps this width, up to this share.
+const SOURCE_W_MIN: f64 = 164.0;
+const SOURCE_SHARE_MAX: f64 = 0.32;
+
+/// The widths between the card and the Pod.
+struct MiddleWidths {
+    gap_before: f64,
+    kubelet: f64,
+    wire: f64,
+    /// The gap between the clock and the Pod.
+    clock_gap: f64,
+}
+
+const WITH_CAPTIONS: MiddleWidths =
+    MiddleWidths { gap_before: 22.0, kubelet: 74.0, wire: 124.0, clock_gap: 22.0 };
+const WITHOUT_CAPTIONS: MiddleWidths =
+    MiddleWidths { gap_before: 12.0, kubelet: 54.0, wire: 14.0, clock_gap: 8.0 };
 
 /// An item with its place.
 type Placed<'a> = (&'a Rc<Item>, Area);
@@ -71,10 +95,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
 
     let keys: Vec<_> = children(board, Some(&head.key), Kind::Cell).collect();
-    let plan = match is_stacked {
-        true => stacked(area, &source, &keys),
-        false => side_by_side(area, &source, &keys),
-    };
+    let plan =
+        if is_stacked { stacked(area, &source, &keys) } else { side_by_side(area, &source, &keys) };
 
     let pod_area = draw_others(&mut scene, board, &source, plan.pod);
     let rows = match pod {
@@ -83,9 +105,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     let keys = keys::draw(&mut scene, board, head, keys, plan.source);
 
-    match plan.is_stacked {
-        true => draw_down(scene.painter(), &plan, !rows.is_empty()),
-        false => draw_across(scene.painter(), &plan, &keys, &rows),
+    if plan.is_stacked {
+        draw_down(scene.painter(), &plan, !rows.is_empty())
+    } else {
+        draw_across(scene.painter(), &plan, &keys, &rows)
     }
     draw_kubelet(scene.painter(), plan.kubelet);
     draw_clock(scene.painter(), plan.clock, &source.since_edit);
@@ -94,29 +117,31 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 fn side_by_side(area: Area, source: &ConfigSource, keys: &[&Rc<Item>]) -> Plan {
     let has_captions = area.w >= CAPTIONS_FROM_W;
-    let is_one_file = matches!(keys, [key] if !model!(key, ConfigKey).lines.is_empty());
-    let share = if is_one_file { 0.33 } else { 0.26 };
-    let (source_area, rest) = area.split_left(
-        (area.w * share).max(164.0_f64.min(area.w * 0.32)),
-        if has_captions { 22.0 } else { 12.0 },
-    );
+    let widths = if has_captions { WITH_CAPTIONS } else { WITHOUT_CAPTIONS };
 
-    let (kubelet_w, wire_w) = if has_captions { (74.0, 124.0) } else { (54.0, 14.0) };
-    let (middle, pod) = rest.split_left(kubelet_w + wire_w, 0.0);
-    let (clock, below) = Area { w: middle.w - if has_captions { 22.0 } else { 8.0 }, ..middle }
-        .split_top(CLOCK_H, 8.0);
-    let kubelet =
-        Area { w: kubelet_w, ..if source.since_edit.is_empty() { middle } else { below } };
+    let is_one_file = matches!(keys, [key] if !model!(key, ConfigKey).lines.is_empty());
+    let share = if is_one_file { FILE_SOURCE_SHARE } else { SOURCE_SHARE };
+    let source_w = (area.w * share).max(SOURCE_W_MIN.min(area.w * SOURCE_SHARE_MAX));
+    let (source_area, rest) = area.split_left(source_w, widths.gap_before);
+    let (middle, pod) = rest.split_left(widths.kubelet + widths.wire, 0.0);
+
+    // The kubelet has the whole height until an edit starts the clock.
+    let (clock, below) = Area { w: middle.w - widths.clock_gap, ..middle }.split_top(CLOCK_H, 8.0);
+    let column = if source.since_edit.is_empty() { middle } else { below };
+    let kubelet = Area { w: widths.kubelet, ..column };
     Plan { source: source_area, kubelet, clock, pod, is_stacked: false, has_captions }
 }
 
 fn stacked(area: Area, source: &ConfigSource, keys: &[&Rc<Item>]) -> Plan {
     const WIRE_H: f64 = 14.0;
+    const SOURCE_H_SHARE_MAX: f64 = 0.38;
+    const CLOCK_W_SHARE: f64 = 0.56;
+
     let (source_area, rest) =
-        area.split_top(keys::preferred_h(keys).min(area.h * 0.38), WIRE_H - 4.0);
+        area.split_top(keys::preferred_h(keys).min(area.h * SOURCE_H_SHARE_MAX), WIRE_H - 4.0);
     let (middle, pod) = rest.split_top(KUBELET_H, WIRE_H);
 
-    let (clock, beside) = middle.split_right(middle.w * 0.56, 10.0);
+    let (clock, beside) = middle.split_right(middle.w * CLOCK_W_SHARE, 10.0);
     let kubelet = if source.since_edit.is_empty() { middle } else { beside };
     Plan { source: source_area, kubelet, clock, pod, is_stacked: true, has_captions: false }
 }
@@ -129,10 +154,10 @@ fn draw_others(scene: &mut Scene, board: &Board, source: &ConfigSource, area: Ar
         return area;
     }
 
-    let (row, rest) = area.split_bottom(OTHERS_H, 6.0);
+    let (row, rest) = area.split_bottom(OTHERS_H, OTHERS_GAP);
     let label = t!("config-label-others");
-    let (caption, pods) = row.split_left(width_of(label, T12) + 6.0, 6.0);
-    scene.painter().label((caption.x + 6.0, row.center_y()), caption.w, label, T12.quiet());
+    let (caption, pods) = row.split_left(width_of(label, T12) + OTHERS_GAP, OTHERS_GAP);
+    scene.painter().label((caption.x + OTHERS_GAP, row.center_y()), caption.w, label, T12.quiet());
 
     let w = others.len() as f64 * OTHER_W;
     if w <= pods.w && source.omitted_pods.hidden == 0 {
@@ -149,6 +174,8 @@ fn draw_others(scene: &mut Scene, board: &Board, source: &ConfigSource, area: Ar
 /// Draws as many Pods as fit in a row as dots, those with a problem first, and counts the rest.
 fn draw_dots(scene: &mut Scene, mut pods: Slots<'_>, mut omitted: Overflow, row: Area) {
     const PITCH: f64 = 20.0;
+    const DOT: f64 = 15.0;
+    const COUNT_GAP: f64 = 4.0;
     const COUNT_W: f64 = 132.0;
 
     // These Pods are only context, and no reason to draw everything smaller.
@@ -162,11 +189,11 @@ fn draw_dots(scene: &mut Scene, mut pods: Slots<'_>, mut omitted: Overflow, row:
 
     let mut x = row.x;
     for pod in pods.into_iter().flatten() {
-        scene.pod_dot(pod, (x + PITCH / 2.0, row.center_y()), 15.0);
+        scene.pod_dot(pod, (x + PITCH / 2.0, row.center_y()), DOT);
         x += PITCH;
     }
-    let w = more_w(&omitted).min(row.right() - x - 4.0);
-    scene.more([x + 4.0, row.y, w, row.h], omitted);
+    let w = more_w(&omitted).min(row.right() - x - COUNT_GAP);
+    scene.more([x + COUNT_GAP, row.y, w, row.h], omitted);
     scene.folding = folding;
 }
 
@@ -204,8 +231,8 @@ fn draw_across(painter: &mut Painter, plan: &Plan, keys: &[Placed<'_>], rows: &[
         } else if plan.has_captions {
             let caption = consumer::delivery_caption(delivery);
             let w = pod.x - kubelet.right() - 8.0;
-            let style = fitting_style(caption, w, &[T14.bold().centered(), T12.bold().centered()])
-                .ink(look.ink());
+            let style =
+                fitting_style(caption, w, &[T14.bold(), T12.bold()]).centered().ink(look.ink());
             painter.label_if_fits((x, y - 13.0), w, caption, style);
         }
     }
@@ -219,16 +246,21 @@ fn draw_down(painter: &mut Painter, plan: &Plan, is_used: bool) {
 
 fn draw_kubelet(painter: &mut Painter, area: Area) {
     painter.rounded(area, PANEL_RADIUS, "machine");
-    let style = fitting_style(
-        "kubelet",
-        area.w - 10.0,
-        &[T15.bold().centered().ink(Ink::OnSteel), T12.bold().centered().ink(Ink::OnSteel)],
-    );
-    painter.label((area.center_x(), area.center_y()), area.w, "kubelet", style);
+    let style = fitting_style("kubelet", area.w - 10.0, &[T15.bold(), T12.bold()]);
+    let style = style.centered().ink(Ink::OnSteel);
+    painter.label(area.center(), area.w, "kubelet", style);
 }
 
 /// Draws the time since the last edit, if there was one.
 fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
+    const PADDING: f64 = 12.0;
+    /// From this width, the icon is beside the time instead of above it.
+    const ICON_BESIDE_FROM_W: f64 = 140.0;
+    const ICON: f64 = 30.0;
+    const SMALL_ICON: f64 = 18.0;
+    const TIME: TextStyle = T15.bold().ink(Ink::OnTimeAccent);
+    const CAPTION: TextStyle = T12.ink(Ink::OnTimeQuiet);
+
     if time.is_empty() {
         return;
     }
@@ -237,27 +269,23 @@ fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
     let caption = t!("config-label-after-edit");
     let y = area.center_y();
     if area.h < CLOCK_H {
-        let (left, right) = area.inset(12.0).split_left(width_of(time, T15.bold()), 8.0);
-        painter.label((left.x, y), left.w, time, T15.bold().ink(Ink::OnTimeAccent));
-        painter.label_if_fits((right.x, y), right.w, caption, T12.ink(Ink::OnTimeQuiet));
-    } else if area.w < 140.0 {
+        let (left, right) = area.inset(PADDING).split_left(width_of(time, TIME), 8.0);
+        painter.label((left.x, y), left.w, time, TIME);
+        painter.label_if_fits((right.x, y), right.w, caption, CAPTION);
+    } else if area.w < ICON_BESIDE_FROM_W {
+        let icon_x = area.center_x() - SMALL_ICON / 2.0;
         painter.glyph_as(
             "h-clock",
-            area.center_x() - 9.0,
+            icon_x,
             y - 21.0,
-            (18.0, 18.0),
+            (SMALL_ICON, SMALL_ICON),
             "line-icon on-time",
         );
-        painter.label(
-            (area.center_x(), y + 11.0),
-            area.w,
-            time,
-            T15.bold().centered().ink(Ink::OnTimeAccent),
-        );
+        painter.label((area.center_x(), y + 11.0), area.w, time, TIME.centered());
     } else {
-        let (icon, text) = area.inset(12.0).split_left(30.0, 9.0);
-        painter.glyph_as("h-clock", icon.x, y - 15.0, (30.0, 30.0), "line-icon on-time");
+        let (icon, text) = area.inset(PADDING).split_left(ICON, 9.0);
+        painter.glyph_as("h-clock", icon.x, y - ICON / 2.0, (ICON, ICON), "line-icon on-time");
         painter.label((text.x, y - 8.0), text.w, time, T24.ink(Ink::OnTimeAccent));
-        painter.label_if_fits((text.x, y + 15.0), text.w + 8.0, caption, T12.ink(Ink::OnTimeQuiet));
+        painter.label_if_fits((text.x, y + 15.0), text.w + 8.0, caption, CAPTION);
     }
 }

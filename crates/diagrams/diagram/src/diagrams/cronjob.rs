@@ -1,5 +1,5 @@
-//! Lays out the CronJob diagram: the CronJob, a time axis, and a region for each run. Time goes from
-//! left to right, or in a narrow pane from top to bottom.
+//! Lays out the CronJob diagram: the CronJob, a time axis, and a region for each run. Time goes
+//! from left to right, or in a narrow pane from top to bottom.
 
 mod timeline;
 
@@ -30,6 +30,20 @@ const GAP: f64 = 10.0;
 const PADDING: f64 = 9.0;
 const JOB_H_MIN: f64 = 72.0;
 const JOB_W_MAX: f64 = 420.0;
+/// The heights of stacked runs, with and without a Job.
+const STACKED_JOB_H: f64 = 100.0;
+const STACKED_NO_JOB_H: f64 = 52.0;
+/// The most of the width that one Job may demand.
+const JOB_W_SHARE_MAX: f64 = 0.66;
+/// The width of a Job's title apart from its text.
+const TITLE_ICONS_W: f64 = 56.0;
+const NO_JOB_W: f64 = 120.0;
+/// The next run's share of the width, and its limits.
+const UPCOMING_W_SHARE: f64 = 0.16;
+const UPCOMING_W_MIN: f64 = 100.0;
+const UPCOMING_W_MAX: f64 = 170.0;
+/// From this height, a run without a Job has an icon.
+const ICON_FROM_H: f64 = 130.0;
 
 /// A Job, or a scheduled time without one.
 #[derive(Clone, Copy)]
@@ -53,15 +67,17 @@ impl<'a> Run<'a> {
     /// Returns the minimum width of the run's region, or its height when stacked.
     fn length(self, board: &Board, body: Area, is_stacked: bool) -> f64 {
         match (self.job(), is_stacked) {
-            (Some(_), true) => 100.0,
-            (None, true) => 52.0,
+            (Some(_), true) => STACKED_JOB_H,
+            (None, true) => STACKED_NO_JOB_H,
             (Some(job), false) => {
-                let title_w = width_of(&progress_text(job), T13.bold()) + 56.0;
+                let title_w = width_of(&progress_text(job), T13.bold()) + TITLE_ICONS_W;
                 let pods_w = Completions::of(board, self.item, job).named_w();
-                (title_w.max(pods_w) + 2.0 * PADDING).min(body.w * 0.66)
+                (title_w.max(pods_w) + 2.0 * PADDING).min(body.w * JOB_W_SHARE_MAX)
             }
-            (None, false) if self.is_upcoming() => (body.w * 0.16).clamp(100.0, 170.0),
-            (None, false) => 120.0,
+            (None, false) if self.is_upcoming() => {
+                (body.w * UPCOMING_W_SHARE).clamp(UPCOMING_W_MIN, UPCOMING_W_MAX)
+            }
+            (None, false) => NO_JOB_W,
         }
     }
 }
@@ -70,7 +86,8 @@ impl<'a> Run<'a> {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(item) = children(board, None, Kind::CronJob).next() else { return scene };
-    let (cron, area) = (model!(item, CronJob), Area::of(board, size));
+    let cron = model!(item, CronJob);
+    let area = Area::of(board, size);
 
     let card = header(item, &cron, area).draw(&mut scene, board, area);
     let below = area.below(card.bottom() + 8.0);
@@ -80,12 +97,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     let all = runs(board, item);
     if all.is_empty() {
-        scene.painter().region(below.at_least(JOB_H_MIN), Look::Absent);
-        scene.painter().paragraph(
-            below.at_least(JOB_H_MIN),
-            t!("cronjob-label-no-jobs"),
-            T15.quiet(),
-        );
+        let region = below.at_least(JOB_H_MIN);
+        scene.painter().region(region, Look::Absent);
+        scene.painter().paragraph(region, t!("cronjob-label-no-jobs"), T15.quiet());
         return area.finish(scene, board, body.bottom());
     }
     let placed = place(board, &all, body, is_stacked);
@@ -109,9 +123,10 @@ pub fn layout(board: &Board, size: Size) -> Scene {
             Some(job) => draw_job(&mut scene, board, run.item, job, area),
             None => scene.object(run.item, area, REGION_RADIUS, &mut |painter, area| {
                 painter.region(area, Look::Absent);
-                match run.is_upcoming() {
-                    true => draw_upcoming(painter, &cron, area),
-                    false => draw_no_job(painter, run.item, area),
+                if run.is_upcoming() {
+                    draw_upcoming(painter, &cron, area)
+                } else {
+                    draw_no_job(painter, run.item, area)
                 }
             }),
         }
@@ -122,6 +137,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 fn header<'a>(item: &'a Rc<Item>, cron: &'a CronJob, area: Area) -> Header<'a> {
     /// From this width, the schedule's description follows its chip instead of labeling it.
     const CAPTION_FROM_W: f64 = 840.0;
+    const LONG_LABEL_FROM_W: f64 = 400.0;
 
     let schedule = Control::chip(&cron.schedule, item.handle(HandleKind::Schedule));
     let schedule = |label| Field { label, control: schedule, path: "spec.schedule" };
@@ -136,7 +152,11 @@ fn header<'a>(item: &'a Rc<Item>, cron: &'a CronJob, area: Area) -> Header<'a> {
     let suspend =
         Control::Switch { is_on: cron.is_suspended, handle: item.handle(HandleKind::Suspend) };
     // On a phone, the short label keeps the controls in one row.
-    let label = if area.w < 400.0 { t!("cronjob-label-run") } else { t!("cronjob-label-run-now") };
+    let label = if area.w < LONG_LABEL_FROM_W {
+        t!("cronjob-label-run")
+    } else {
+        t!("cronjob-label-run-now")
+    };
     let run_now = Control::Button { label, handle: item.handle(HandleKind::RunNow) };
     fields.push(Field {
         label: t!("cronjob-label-suspend"),
@@ -193,53 +213,73 @@ fn place<'a>(board: &Board, all: &[Run<'a>], body: Area, is_stacked: bool) -> Ve
     shown.into_iter().zip(areas).collect()
 }
 
-/// Orders runs by how much they deserve space: the subject, the next run and the latest Job, then the
-/// latest run without a Job, then running and failed Jobs, then the rest from the newest to the oldest.
+/// How much a run deserves space, from most to least.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Upcoming,
+    LatestJob,
+    LatestWithoutJob,
+    RunningOrFailed,
+    OtherJob,
+    OlderWithoutJob,
+}
+
+/// Orders runs by their [`Rank`], after the subject. Those of one rank stay newest first.
 fn by_importance<'a>(all: &[Run<'a>]) -> Vec<Run<'a>> {
-    let (mut jobs, mut skipped) = (0, 0);
-    let rank = |run: &Run<'a>| {
+    let mut ranked = Vec::new();
+    let mut jobs = 0;
+    let mut skipped = 0;
+    for &run in all {
         let rank = match run.job() {
-            None if run.is_upcoming() => 0,
+            None if run.is_upcoming() => Rank::Upcoming,
             None => {
                 skipped += 1;
-                // More than two would only repeat the same reason.
-                *[2, 5].get(skipped - 1)?
+                match skipped {
+                    1 => Rank::LatestWithoutJob,
+                    2 => Rank::OlderWithoutJob,
+                    // More than two would only repeat the same reason.
+                    _ => continue,
+                }
             }
             Some(job) => {
                 jobs += 1;
                 match job.phase {
-                    _ if jobs == 1 => 1,
-                    Phase::Running | Phase::Failed => 3,
-                    Phase::Suspended | Phase::Complete => 4,
+                    _ if jobs == 1 => Rank::LatestJob,
+                    Phase::Running | Phase::Failed => Rank::RunningOrFailed,
+                    Phase::Suspended | Phase::Complete => Rank::OtherJob,
                 }
             }
         };
-        Some((rank, *run))
-    };
+        ranked.push((rank, run));
+    }
 
-    let mut ranked: Vec<(u8, Run<'a>)> = all.iter().filter_map(rank).collect();
     base::sort::by_key(&mut ranked, |(rank, run)| (!run.item.is_subject, *rank));
     ranked.into_iter().map(|(_, run)| run).collect()
 }
 
 fn draw_job(scene: &mut Scene, board: &Board, item: &Rc<Item>, job: &Job, area: Area) {
-    let title_h = if area.h >= 190.0 { 52.0 } else { 42.0 };
+    const HEADING_H: f64 = 36.0;
+    const HEADING_ICON_W: f64 = 32.0;
+    const MARK: f64 = 20.0;
+    const ROOMY_FROM_H: f64 = 190.0;
+
+    let title_h = if area.h >= ROOMY_FROM_H { 52.0 } else { 42.0 };
     scene.object(item, area, REGION_RADIUS, &mut |painter, area| {
         painter.region(area, look(job));
 
         let (title, _) = area.inset(PADDING + 1.0).split_top(title_h, 0.0);
-        let (mark, text) = title.split_right(20.0, 4.0);
+        let (mark, text) = title.split_right(MARK, 4.0);
         if matches!(job.phase, Phase::Complete | Phase::Failed) {
             painter.mark(item.state.mark, mark.x, mark.center_y() - mark.w / 2.0, mark.w);
         }
 
-        let caption_w = text.w - 32.0;
+        let caption_w = text.w - HEADING_ICON_W;
         let mut caption = format!("Job {}", item.name);
         if width_of(&caption, T12) > caption_w {
             caption = fit(&item.name, caption_w, T12);
         }
         let heading = Heading { glyph: "k-job", caption: &caption, name: &progress_text(job) };
-        painter.heading(text.centered(text.w, 36.0), heading);
+        painter.heading(text.centered(text.w, HEADING_H), heading);
     });
 
     let (_, pods) = area.inset(PADDING).split_top(title_h, 0.0);
@@ -248,48 +288,61 @@ fn draw_job(scene: &mut Scene, board: &Board, item: &Rc<Item>, job: &Job, area: 
 
 /// Draws the countdown to the next run.
 fn draw_upcoming(painter: &mut Painter, cron: &CronJob, area: Area) {
-    let (caption, value, color) = match cron.is_suspended {
-        true => (t!("cronjob-label-no-jobs"), t!("cronjob-label-suspended"), Ink::Quiet),
-        false => (t!("cronjob-label-next"), cron.countdown.as_str(), Ink::Time),
+    const LARGE_FROM_H: f64 = 72.0;
+    const MARK: f64 = 30.0;
+    const CLOCK: f64 = 38.0;
+
+    let (caption, value, color) = if cron.is_suspended {
+        (t!("cronjob-label-no-jobs"), t!("cronjob-label-suspended"), Ink::Quiet)
+    } else {
+        (t!("cronjob-label-next"), cron.countdown.as_str(), Ink::Time)
     };
     let text_w = area.w - 12.0;
-    let sizes = [(T28, 72.0), (T20, 0.0), (T15, 0.0)].into_iter();
-    let mut fitting =
-        sizes.filter(|(size, h)| *h <= area.h && width_of(value, size.bold()) <= text_w);
-    let size = fitting.next().map_or(T12, |(size, _)| size);
+    let sizes: &[_] = if area.h >= LARGE_FROM_H { &[T28, T20, T15] } else { &[T20, T15] };
+    let fitting = sizes.iter().find(|size| width_of(value, size.bold()) <= text_w);
+    let size = fitting.copied().unwrap_or(T12);
 
-    let has_icon = area.h >= 130.0;
+    let has_icon = area.h >= ICON_FROM_H;
     let (x, y) = (area.center_x(), area.center_y() + if has_icon { 20.0 } else { 0.0 });
     if has_icon && cron.is_suspended {
-        painter.mark(StatusIcon::Off, x - 15.0, y - 68.0, 30.0);
+        painter.mark(StatusIcon::Off, x - MARK / 2.0, y - 68.0, MARK);
     } else if has_icon {
-        painter.glyph_as("h-clock", x - 19.0, y - 72.0, (38.0, 38.0), "line-icon time-ink");
+        painter.glyph_as(
+            "h-clock",
+            x - CLOCK / 2.0,
+            y - 72.0,
+            (CLOCK, CLOCK),
+            "line-icon time-ink",
+        );
     }
-    let pitch = if area.h >= 72.0 { 15.0 } else { 10.0 };
+
+    let pitch = if area.h >= LARGE_FROM_H { 15.0 } else { 10.0 };
     painter.label_if_fits((x, y - pitch - 1.0), text_w, caption, T13.quiet().centered());
     painter.label((x, y + pitch - 1.0), text_w, value, size.bold().centered().ink(color));
 }
 
 /// Draws why a scheduled time has no Job.
 fn draw_no_job(painter: &mut Painter, item: &Item, area: Area) {
+    const WORD_H: f64 = 20.0;
+    const MARK: f64 = 26.0;
+    const NOTE_H_MAX: f64 = 50.0;
+
     let state = &item.state;
-    let note_h = if state.note.is_empty() { 0.0 } else { (area.h - 30.0).min(50.0) };
-    let icon_h = if area.h >= 130.0 { 34.0 } else { 0.0 };
+    let note_h = if state.note.is_empty() { 0.0 } else { (area.h - 30.0).min(NOTE_H_MAX) };
+    let icon_h = if area.h >= ICON_FROM_H { 34.0 } else { 0.0 };
     let (icon, text) =
-        area.inset(7.0).centered(area.w, icon_h + 20.0 + note_h).split_top(icon_h, 0.0);
-    let (word, note) = text.split_top(20.0, 0.0);
+        area.inset(7.0).centered(area.w, icon_h + WORD_H + note_h).split_top(icon_h, 0.0);
+    let (word, note) = text.split_top(WORD_H, 0.0);
 
     if icon_h > 0.0 {
-        painter.mark(state.mark, icon.center_x() - 13.0, icon.y, 26.0);
+        painter.mark(state.mark, icon.center_x() - MARK / 2.0, icon.y, MARK);
     }
     let color = if state.mark == StatusIcon::Pending { Ink::Warning } else { Ink::Normal };
-    painter.label(
-        (word.center_x(), word.center_y()),
-        word.w,
-        &state.word,
-        T15.bold().centered().ink(color),
-    );
-    if note_h >= 49.0 || width_of(&state.note, T12) <= note.w {
+    let style = T15.bold().centered().ink(color);
+    painter.label(word.center(), word.w, &state.word, style);
+
+    // A note that needs several lines is left out rather than cut.
+    if note_h >= NOTE_H_MAX - 1.0 || width_of(&state.note, T12) <= note.w {
         painter.paragraph(note, &state.note, T12.quiet());
     }
 }

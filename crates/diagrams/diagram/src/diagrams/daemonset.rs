@@ -20,12 +20,13 @@ use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::goals::is_outline;
 use crate::scene::{Folding, Scene, Size};
-use crate::shapes::{ChipFill, Control, Look};
+use crate::shapes::{ChipFill, Control, DOT_SIZE, Look};
 use node::{Needs, Node};
 
 const GAP: f64 = 10.0;
 /// The smallest region, and the gap between such regions.
-const SMALL: (f64, f64) = (96.0, 46.0);
+const SMALL: (f64, f64) = (96.0, SMALL_H);
+const SMALL_H: f64 = 46.0;
 const SMALL_GAP: f64 = 5.0;
 /// More nodes than this in the smallest regions would be a wall of shortened names.
 const SMALL_COUNT_MAX: usize = 16;
@@ -33,22 +34,36 @@ const SMALL_COUNT_MAX: usize = 16;
 const SQUARE_SIZES: [f64; 4] = [48.0, 40.0, 33.0, 27.0];
 const SQUARE_MIN: f64 = 22.0;
 const SQUARE_GAP: f64 = 3.0;
+/// The range of widths that a region asks for to show its Pod's name.
+const NAMED_W_MIN: f64 = 132.0;
+const NAMED_W_MAX: f64 = 216.0;
+const SQUARE_RADIUS: f64 = 6.0;
+/// The arrows are longer from this height below the header, with at most this many nodes.
+const ROOMY_FROM_H: f64 = 250.0;
+const ROOMY_NODES_MAX: usize = 12;
+const ROOMY_ARROW_H: f64 = 28.0;
+const ARROW_H: f64 = 14.0;
+/// From this height, the row of regions above the squares is higher.
+const FOLDED_ROOMY_FROM_H: f64 = 170.0;
+const FOLDED_ROW_H: f64 = 76.0;
 
 /// Lays out the DaemonSet diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = children(board, None, Kind::DaemonSet).next() else { return scene };
-    let (model, area) = (model!(set, DaemonSet), Area::of(board, size));
+    let model = model!(set, DaemonSet);
+    let area = Area::of(board, size);
 
     let card = header(set, &model).draw(&mut scene, board, area);
     let nodes = nodes(board);
-    let is_roomy = area.bottom() - card.bottom() >= 250.0 && nodes.len() <= 12;
-    let arrow_h = if is_roomy { 28.0 } else { 14.0 };
-    let body = area.below(card.bottom() + arrow_h).at_least(SMALL.1 + MORE_H);
+    let is_roomy = area.bottom() - card.bottom() >= ROOMY_FROM_H && nodes.len() <= ROOMY_NODES_MAX;
+    let arrow_h = if is_roomy { ROOMY_ARROW_H } else { ARROW_H };
+    let body = area.below(card.bottom() + arrow_h).at_least(SMALL_H + MORE_H);
 
     let unsent_nodes = unsent(board, None, listing("Node", "", ""));
     let needs = Needs::of(&nodes);
-    let Some(areas) = place(nodes.len(), needs, body).filter(|_| unsent_nodes.hidden == 0) else {
+    let areas = if unsent_nodes.hidden == 0 { place(nodes.len(), needs, body) } else { None };
+    let Some(areas) = areas else {
         draw_folded(&mut scene, nodes.into_iter().flatten().collect(), needs, body, unsent_nodes);
         return area.finish(scene, board, body.bottom());
     };
@@ -104,12 +119,12 @@ fn nodes(board: &Board) -> Vec<Option<Node<'_>>> {
 
 /// Returns the largest regions that fit.
 fn place(count: usize, needs: Needs, body: Area) -> Option<Vec<Area>> {
-    let named_w = needs.region_w().clamp(132.0, 216.0);
+    let named_w = needs.region_w().clamp(NAMED_W_MIN, NAMED_W_MAX);
 
     let specs = [
         TileSpec { least: (named_w, node::TALL_FROM_H), aspect: 0.8, gap: GAP, always: 0 },
-        TileSpec { least: (named_w, 84.0), aspect: 2.0, gap: GAP, always: 0 },
-        TileSpec { least: (124.0, 68.0), aspect: 2.0, gap: SMALL_GAP, always: 0 },
+        TileSpec { least: (named_w, node::MEDIUM_FROM_H), aspect: 2.0, gap: GAP, always: 0 },
+        TileSpec { least: (124.0, node::LOW_FROM_H), aspect: 2.0, gap: SMALL_GAP, always: 0 },
         TileSpec { least: SMALL, aspect: 2.6, gap: SMALL_GAP, always: 0 },
     ];
     let mut allowed =
@@ -131,8 +146,9 @@ fn draw_folded(
         std::cmp::Reverse((node.item.is_subject, node.severity(), is_tainted))
     });
 
-    let named = count_fitting(body.w, 132.0, SMALL_GAP).max(1);
-    let (row, mut rest) = body.split_top(if body.h >= 170.0 { 76.0 } else { SMALL.1 }, 8.0);
+    let named = count_fitting(body.w, NAMED_W_MIN, SMALL_GAP).max(1);
+    let (row, mut rest) =
+        body.split_top(if body.h >= FOLDED_ROOMY_FROM_H { FOLDED_ROW_H } else { SMALL_H }, 8.0);
     for (node, area) in nodes.iter().zip(row.columns(&vec![1.0; named], SMALL_GAP)) {
         node.draw(scene, area, needs);
     }
@@ -153,12 +169,14 @@ fn draw_folded(
     };
     let size = SQUARE_SIZES.into_iter().find(holds_all).unwrap_or(SQUARE_MIN);
     let columns = count_fitting(rest.w, size, SQUARE_GAP).max(1);
-    let pitch = ((rest.w + SQUARE_GAP) / columns as f64, size + SQUARE_GAP);
+    let pitch_x = (rest.w + SQUARE_GAP) / columns as f64;
+    let pitch_y = size + SQUARE_GAP;
 
-    let first = Area { w: pitch.0 - SQUARE_GAP, h: size, ..rest };
+    let first = Area { w: pitch_x - SQUARE_GAP, h: size, ..rest };
     for (position, node) in squares.iter().enumerate() {
-        let (column, row) = ((position % columns) as f64, (position / columns) as f64);
-        draw_square(scene, node, first.moved(column * pitch.0, row * pitch.1));
+        let column = (position % columns) as f64;
+        let row = (position / columns) as f64;
+        draw_square(scene, node, first.moved(column * pitch_x, row * pitch_y));
     }
 
     hidden.hidden += counted.len() as u32;
@@ -168,10 +186,10 @@ fn draw_folded(
 
 fn draw_square(scene: &mut Scene, node: &Node<'_>, area: Area) {
     let look = if severity(node.item) > 0 { Look::Failed } else { Look::Normal };
-    scene.object(node.item, area, 6.0, &mut |painter, area| {
-        painter.rounded(area, 6.0, &format!("shape-region {}", look.class()));
+    scene.object(node.item, area, SQUARE_RADIUS, &mut |painter, area| {
+        painter.rounded(area, SQUARE_RADIUS, &format!("shape-region {}", look.class()));
     });
     if let Some(pod) = node.pod {
-        scene.pod_dot(pod, (area.center_x(), area.center_y()), (area.h * 0.5).max(14.0));
+        scene.pod_dot(pod, area.center(), (area.h * 0.5).max(DOT_SIZE));
     }
 }

@@ -1,5 +1,5 @@
-//! Lays out the All nodes diagram: a card that counts the nodes, and then each node with its Pods. A
-//! large cluster is a grid of cells instead, beside the selected node and those that are down.
+//! Lays out the All nodes diagram: a card that counts the nodes, and then each node with its Pods.
+//! A large cluster is a grid of cells instead, beside the selected node and those that are down.
 
 mod few;
 mod grid;
@@ -21,6 +21,10 @@ const WIDE_CARD_FROM_H: f64 = 400.0;
 const STATUS_FROM_W: f64 = 320.0;
 const GRID_H_MIN: f64 = 170.0;
 const GAP: f64 = 8.0;
+/// The share of the width that the listed nodes get beside the grid, and its limits.
+const LIST_W_SHARE: f64 = 0.29;
+const LIST_W_MIN: f64 = 190.0;
+const LIST_W_MAX: f64 = 320.0;
 
 /// Lays out the All nodes diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
@@ -68,9 +72,10 @@ fn draw_grid_and_list(scene: &mut Scene, board: &Board, area: Area) -> f64 {
 
     let has_wide_card = area.h >= WIDE_CARD_FROM_H;
     let body = if has_wide_card { draw_header(scene, board, area) } else { area };
-    let (side, grid_area) = body.split_right((area.w * 0.29).clamp(190.0, 320.0), GAP);
-    let list =
-        if has_wide_card { side } else { draw_header(scene, board, side) }.at_least(LIST_H_MIN);
+    let (side, grid_area) =
+        body.split_right((area.w * LIST_W_SHARE).clamp(LIST_W_MIN, LIST_W_MAX), GAP);
+    let list = if has_wide_card { side } else { draw_header(scene, board, side) };
+    let list = list.at_least(LIST_H_MIN);
 
     let panel = grid::draw(scene, &board.grid, grid_area.at_least(GRID_H_MIN));
     listed::draw(scene, board, list);

@@ -1,5 +1,6 @@
 //! Lays out the Deployment diagram: the Deployment above its ReplicaSets, from left to right in the
-//! order of their creation, which a rollback doesn't change. In a narrow pane, the last one is on top.
+//! order of their creation, which a rollback doesn't change. In a narrow pane, the last one is on
+//! top.
 
 use std::rc::Rc;
 
@@ -8,7 +9,7 @@ use protocol::model::deployment::{Revision, Rollout};
 use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
 
 use super::area::{children, model, of_kind};
-use super::header::{Field, Header};
+use super::header::{ARROW_CAPTION_GAP, ARROW_W, ARROW_X, Field, Header, LONG_ARROW_FROM_H};
 use super::overflow::{MORE_H, left_out, listing, more_row, unsent};
 use super::pods::PodGrid;
 use crate::area::{Area, count_fitting};
@@ -32,6 +33,17 @@ const PADDING: f64 = 12.0;
 /// The widths of an arrow with its caption, and of the count of older revisions.
 const CAPTION_W: f64 = 200.0;
 const COUNT_W: f64 = 196.0;
+/// The length of the arrows to the ReplicaSets, with and without space to spare.
+const ROOMY_ARROW_H: f64 = 48.0;
+const ARROW_H: f64 = 28.0;
+/// From this height, a ReplicaSet's title is higher.
+const ROOMY_SET_FROM_H: f64 = 170.0;
+const ROOMY_TITLE_H: f64 = 60.0;
+/// The height of a ReplicaSet's heading, and the width before its text.
+const HEADING_H: f64 = 40.0;
+const HEADING_ICON_W: f64 = 38.0;
+const SETS_OF_A_ROLLOUT: usize = 2;
+const EMPTY_SETS_MAX: usize = 2;
 /// The number of `version-N` classes in `shapes.css`.
 const VERSION_COLORS: i64 = 4;
 
@@ -48,17 +60,20 @@ struct ReplicaSet<'a> {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(deployment) = children(board, None, Kind::Deployment).next() else { return scene };
-    let (rollout, area) = (model!(deployment, Rollout), Area::of(board, size));
+    let rollout = model!(deployment, Rollout);
+    let area = Area::of(board, size);
 
     let mut sets = replica_sets(board, deployment);
     let is_rolling = sets.iter().any(|set| !set.is_newest && !set.is_empty);
     let below_budget = draw_budget(&mut scene, &rollout.budget, area);
     let card = header(deployment, &rollout, is_rolling).draw(&mut scene, board, below_budget);
 
-    let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 48.0 } else { 28.0 };
+    let arrow_h =
+        if area.bottom() - card.bottom() >= LONG_ARROW_FROM_H { ROOMY_ARROW_H } else { ARROW_H };
     let mut body = area.below(card.bottom() + arrow_h).at_least(SET_H_MIN);
     let has_height = !is_rolling || body.h >= 2.0 * SET_H_MIN + GAP + MORE_H;
     let is_stacked = area.is_narrow() && has_height;
+
     let all_sets = sets.len();
     keep_fitting(board, &mut sets, body, is_stacked);
     base::sort::by_key(&mut sets, |set| std::cmp::Reverse(set.model.first_revision));
@@ -70,7 +85,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         |body: Area| if is_stacked { stack(&sets, body) } else { line_up(&sets, body, handover) };
     let mut areas = place(body);
 
-    // The count of older revisions goes beside the arrows if it can, to leave the height to the Pods.
+    // The count of older revisions goes beside the arrows if it can, to leave the height to the
+    // Pods.
     let has_hidden = sets.len() < all_sets || unsent_sets.hidden > 0;
     let is_count_above = areas.first().is_some_and(|rightmost| rightmost.w >= CAPTION_W + COUNT_W);
     if has_hidden && !is_count_above {
@@ -85,18 +101,18 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         draw_set(&mut scene, board, set, *area, is_rolling);
         color_version(&mut scene, set);
     }
-    if let Some(index) = handover.filter(|_| !is_stacked) {
+
+    if !is_stacked && let Some(index) = handover {
         let (x, y) = (areas[index].x - ARROW_GAP / 2.0, areas[index].center_y());
         let toward = if sets[index].is_newest { 1.0 } else { -1.0 };
         scene.painter().bold_arrow((x - 13.0 * toward, y), (x + 16.0 * toward, y), Look::Active);
     }
 
     let bottom = areas.iter().map(|area| area.bottom()).fold(card.bottom(), f64::max);
-    let count_area = match is_count_above {
-        true => {
-            area.split_right(COUNT_W, 0.0).0.below(card.bottom() + (arrow_h - MORE_H) / 2.0 - 2.0)
-        }
-        false => area.below(bottom),
+    let count_area = if is_count_above {
+        area.split_right(COUNT_W, 0.0).0.below(card.bottom() + (arrow_h - MORE_H) / 2.0 - 2.0)
+    } else {
+        area.below(bottom)
     };
     let bottom = bottom.max(count_hidden(&mut scene, board, count_area, unsent_sets));
     area.finish(scene, board, bottom)
@@ -110,7 +126,9 @@ fn draw_budget(scene: &mut Scene, text: &str, area: Area) -> Area {
 
     let style = T14.bold();
     let is_one_line = width_of(text, style) <= area.w - 2.0 * PADDING;
-    let (row, rest) = area.split_top(if is_one_line { 28.0 } else { 46.0 }, 6.0);
+    const ONE_LINE_H: f64 = 28.0;
+    const TWO_LINES_H: f64 = 46.0;
+    let (row, rest) = area.split_top(if is_one_line { ONE_LINE_H } else { TWO_LINES_H }, 6.0);
     scene.painter().panel(row, Look::Normal);
     scene.painter().paragraph(row.inset(PADDING), text, style);
     rest
@@ -140,9 +158,10 @@ fn header<'a>(deployment: &'a Rc<Item>, rollout: &Rollout, is_rolling: bool) -> 
     ];
 
     let ready = rollout.old_ready + rollout.new_ready;
-    let note = match is_rolling && rollout.min_ready > 0 {
-        true => t!("deployment-label-min-ready", count = rollout.min_ready),
-        false => String::new(),
+    let note = if is_rolling && rollout.min_ready > 0 {
+        t!("deployment-label-min-ready", count = rollout.min_ready)
+    } else {
+        String::new()
     };
     Header {
         fields,
@@ -161,7 +180,8 @@ fn replica_sets<'a>(board: &'a Board, deployment: &Item) -> Vec<ReplicaSet<'a>> 
     let newest = items().map(|item| item.rank).max();
 
     let describe = |item: &'a Rc<Item>| {
-        let (model, is_newest) = (model!(item, Revision), Some(item.rank) == newest);
+        let model = model!(item, Revision);
+        let is_newest = Some(item.rank) == newest;
         let has_pods = children(board, Some(&item.key), Kind::Pod).next().is_some();
         let is_empty = !is_newest && !has_pods && model.replicas == 0;
         ReplicaSet { item, model, is_newest, is_empty }
@@ -178,16 +198,18 @@ fn keep_fitting(board: &Board, sets: &mut Vec<ReplicaSet<'_>>, body: Area, is_st
     let has_few_pods = board.items().filter(|item| item.kind == Kind::Pod).count() <= 4;
     let roomy_h = SET_H_MIN * if has_few_pods { 1.5 } else { 2.0 };
     let roomy_w = SET_W_MIN * if has_few_pods { 1.4 } else { 1.7 };
-    let (space, set_min, set_roomy, empty) = match is_stacked {
-        true => (body.h, SET_H_MIN, roomy_h, EMPTY_SET_H),
-        false => (body.w, SET_W_MIN, roomy_w, EMPTY_SET_W),
+    let (space, set_min, set_roomy, empty) = if is_stacked {
+        (body.h, SET_H_MIN, roomy_h, EMPTY_SET_H)
+    } else {
+        (body.w, SET_W_MIN, roomy_w, EMPTY_SET_W)
     };
+
     let active = sets.iter().filter(|set| !set.is_empty).count();
     let spare = space - active as f64 * (set_roomy + GAP);
 
     // A narrow pane scrolls rather than hide the revision that is being replaced.
-    let active_max = count_fitting(space, set_min, ARROW_GAP).max(2);
-    let empty_max = count_fitting(spare, empty, GAP).min(2);
+    let active_max = count_fitting(space, set_min, ARROW_GAP).max(SETS_OF_A_ROLLOUT);
+    let empty_max = count_fitting(spare, empty, GAP).min(EMPTY_SETS_MAX);
     sets.truncate(if active > active_max { active_max } else { active + empty_max });
 }
 
@@ -251,15 +273,15 @@ fn draw_scaling(
         _ => (t!("deployment-label-desired", count), Look::Normal),
     };
 
-    let x = area.x + 30.0;
+    let x = area.x + ARROW_X;
     scene.painter().arrow(&[(x, card.bottom()), (x, area.y)], look);
-    let at = (x + 13.0, (card.bottom() + area.y) / 2.0);
-    scene.painter().label_if_fits(at, area.w - 44.0, &caption, T14.bold().ink(look.ink()));
+    let at = (x + ARROW_CAPTION_GAP, (card.bottom() + area.y) / 2.0);
+    scene.painter().label_if_fits(at, area.w - ARROW_W, &caption, T14.bold().ink(look.ink()));
 }
 
 fn draw_set(scene: &mut Scene, board: &Board, set: &ReplicaSet<'_>, area: Area, is_rolling: bool) {
     let look = if set.is_newest && is_rolling { Look::Active } else { Look::Normal };
-    let title_h = if area.h >= 170.0 { 60.0 } else { EMPTY_SET_H };
+    let title_h = if area.h >= ROOMY_SET_FROM_H { ROOMY_TITLE_H } else { EMPTY_SET_H };
 
     scene.object(set.item, area, REGION_RADIUS, &mut |painter, area| {
         painter.region(area, look);
@@ -303,9 +325,12 @@ fn draw_set(scene: &mut Scene, board: &Board, set: &ReplicaSet<'_>, area: Area, 
     let (_, pods) = area.inset(PADDING).split_top(title_h, 0.0);
     let placement = grid.place(Area { h: pods.h - PADDING, ..pods });
     let version = &set.model.version;
-    let labeled = placement.pills.iter().filter(|_| !version.is_empty());
-    let details: Vec<_> =
-        labeled.map(|(pod, _)| (&pod.key, format!("{version} · {}", pod_status(pod)))).collect();
+    let mut details = Vec::new();
+    if !version.is_empty() {
+        for (pod, _) in &placement.pills {
+            details.push((&pod.key, format!("{version} · {}", pod_status(pod))));
+        }
+    }
     placement.draw(scene, &|pod| PillStyle {
         detail: details.iter().find(|(key, _)| **key == pod.key).map(|(_, text)| text.as_str()),
         ..PillStyle::default()
@@ -347,7 +372,7 @@ fn draw_title(painter: &mut Painter, set: &ReplicaSet<'_>, row: Area, button: Op
 
     let mut text = row;
     if let Some(button) = button {
-        let has_space = heading.width(40.0) + button.width() + 8.0 <= row.w;
+        let has_space = heading.width(HEADING_H) + button.width() + 8.0 <= row.w;
         let button_area;
         let (width, gap) = if has_space { (row.w, 6.0) } else { (CONTROL_H, 0.0) };
         (button_area, text) = row.split_right(button.width().min(width), gap);
@@ -356,7 +381,9 @@ fn draw_title(painter: &mut Painter, set: &ReplicaSet<'_>, row: Area, button: Op
 
     let Revision { images, changed, first_revision: first, .. } = &*set.model;
     let renumbered = t!("deployment-label-renumbered", revision = set.item.rank, first = *first);
-    if *first != set.item.rank && (Heading { name: &renumbered, ..heading }).width(40.0) <= text.w {
+    if *first != set.item.rank
+        && (Heading { name: &renumbered, ..heading }).width(HEADING_H) <= text.w
+    {
         heading.name = &renumbered;
     }
 
@@ -365,10 +392,11 @@ fn draw_title(painter: &mut Painter, set: &ReplicaSet<'_>, row: Area, button: Op
         Some(format!("ReplicaSet · {images}")),
         Some(images.clone()),
     ];
-    let fitting = captions.iter().flatten().find(|caption| width_of(caption, T12) <= text.w - 38.0);
+    let fitting =
+        captions.iter().flatten().find(|caption| width_of(caption, T12) <= text.w - HEADING_ICON_W);
     let caption = fitting.map_or(heading.caption, String::as_str);
     heading.caption = crate::terminating::caption(set.item, caption);
-    painter.heading(text.centered(text.w, 40.0), heading);
+    painter.heading(text.centered(text.w, HEADING_H), heading);
 }
 
 /// Explains an empty ReplicaSet, above its Roll back button.
@@ -377,7 +405,7 @@ fn draw_empty(painter: &mut Painter, set: &ReplicaSet<'_>, area: Area) {
     let (button_area, text) = area.split_bottom(CONTROL_H, 4.0);
     painter.control(button_area.centered(button.width(), CONTROL_H), &button);
 
-    if text.h >= 36.0 {
+    if text.h >= CONTROL_H {
         painter.paragraph(text, t!("deployment-label-empty"), T13.quiet());
     }
 }

@@ -19,7 +19,9 @@ pub fn slots<'a>(board: &'a Board, parent: Option<&str>, kinds: &[Kind]) -> Slot
     for kind in kinds {
         let first = all.len();
         all.resize(first + board.capacity(parent, *kind), None);
-        board.children(parent, *kind).for_each(|seat| all[first + seat.slot] = Some(&seat.item));
+        for slot in board.children(parent, *kind) {
+            all[first + slot.slot] = Some(&slot.item);
+        }
     }
     all
 }
@@ -31,6 +33,7 @@ pub fn priority(item: &Item) -> u8 {
         Model::Backend(backend) if backend.has_left || backend.is_closed => 2,
         _ => 1,
     };
+    // Any problem outweighs every level of interest.
     3 * severity(item) + interest
 }
 
@@ -40,6 +43,7 @@ pub fn promote(slots: &mut Slots<'_>, first: usize, priority: &dyn Fn(&Item) -> 
     if slots.len() <= first {
         return;
     }
+
     let mut ranks: Vec<_> =
         slots.iter().map(|slot| slot.map(|item| (item.is_subject, priority(item)))).collect();
     for from in first..slots.len() {
@@ -110,21 +114,30 @@ impl TileSpec {
 
     /// Returns the grid that fills an area with `count` tiles, or with as many as fit.
     pub fn fit(self, count: usize, (w, h): (f64, f64)) -> Tiles {
-        let TileSpec { least, aspect, gap, always } = self;
+        /// How much the share of empty positions counts against a deviation from the aspect ratio.
+        const EMPTY_WEIGHT: f64 = 3.0;
+
+        let TileSpec { least: (w_min, h_min), aspect, gap, always } = self;
+        let count = count.max(1);
         let fitting = |space: f64, each: f64| (((space + gap) / (each + gap)) as usize).max(1);
-        let (count, cols_max) = (count.max(1), fitting(w, least.0));
-        let rows_max = fitting(h, least.1).max(count.min(always).div_ceil(cols_max));
-        let with = |cols: usize| {
+        let cols_max = fitting(w, w_min);
+        let rows_max = fitting(h, h_min).max(count.min(always).div_ceil(cols_max));
+
+        let with_cols = |cols: usize| {
             let rows = count.div_ceil(cols).min(rows_max);
             let share = |space: f64, parts: usize| ((space + gap) / parts as f64 - gap).floor();
-            Tiles { cols, rows, w: share(w, cols), h: share(h, rows).max(least.1), gap }
+            Tiles { cols, rows, w: share(w, cols), h: share(h, rows).max(h_min), gap }
         };
         let cost = |tiles: &Tiles| {
             let ratio = tiles.w / tiles.h / aspect;
-            ratio.max(1.0 / ratio) + 3.0 * (tiles.positions() - count) as f64 / count as f64
+            ratio.max(1.0 / ratio)
+                + EMPTY_WEIGHT * (tiles.positions() - count) as f64 / count as f64
         };
-        let whole = (1..=cols_max).map(with).filter(|tiles| tiles.positions() >= count);
-        whole.min_by(|a, b| cost(a).total_cmp(&cost(b))).unwrap_or_else(|| with(cols_max))
+
+        let holding_all = (1..=cols_max).map(with_cols).filter(|tiles| tiles.positions() >= count);
+        holding_all
+            .min_by(|a, b| cost(a).total_cmp(&cost(b)))
+            .unwrap_or_else(|| with_cols(cols_max))
     }
 }
 
@@ -136,7 +149,8 @@ impl Tiles {
 
     /// Returns the box of a position in a grid whose top-left corner is at `(x, y)`.
     pub fn at(&self, position: usize, (x, y): (f64, f64)) -> [f64; 4] {
-        let (col, row) = ((position % self.cols) as f64, (position / self.cols) as f64);
+        let col = (position % self.cols) as f64;
+        let row = (position / self.cols) as f64;
         [x + col * (self.w + self.gap), y + row * (self.h + self.gap), self.w, self.h]
     }
 

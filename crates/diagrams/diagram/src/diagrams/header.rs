@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use protocol::Item;
 
+use super::containers::CHEVRON_W;
 use crate::area::Area;
 use crate::board::Board;
 use crate::marks::glyph_of;
@@ -15,22 +16,38 @@ use crate::text::width_of;
 
 /// From this height of a diagram, its header is large and has a progress bar.
 const ROOMY_FROM_H: f64 = 320.0;
-/// Below this width, or from this height, controls that don't fit beside the name get rows below it.
+/// Below this width, or from this height, controls that don't fit beside the name get rows below
+/// it.
 const WRAP_BELOW_W: f64 = 520.0;
 /// An enlarged diagram has this height, so a larger pane never costs a control.
 const WRAP_FROM_H: f64 = 320.0;
 const TWO_ROWS_FROM_H: f64 = 400.0;
 
 const PADDING: f64 = 16.0;
-const CHEVRON_W: f64 = 22.0;
 /// The minimum and maximum gap between controls.
 const GAP_MIN: f64 = 12.0;
 const GAP_MAX: f64 = 32.0;
-/// The height of a control with its label above it.
-const FIELD_H: f64 = CONTROL_H + 18.0;
+/// The height of a label above its control, and the gap between them.
+const LABEL_H: f64 = 14.0;
+const LABEL_GAP: f64 = 4.0;
+/// The gap after a label that is to the left of its control.
+const INLINE_LABEL_GAP: f64 = 8.0;
+/// The height of a control with its label above it, and the gap between rows of those.
+const FIELD_H: f64 = LABEL_H + LABEL_GAP + CONTROL_H;
+const ROW_GAP: f64 = 6.0;
 pub const FIELD_W_MAX: f64 = 250.0;
 const PROGRESS_W: f64 = 230.0;
 const LABEL: TextStyle = T12.quiet();
+const HEADING_W_MAX: f64 = 240.0;
+const STATUS_W_STEP: f64 = 20.0;
+
+/// From this height below the card, the arrows that leave it are longer.
+pub const LONG_ARROW_FROM_H: f64 = 250.0;
+/// The distance of such an arrow from the left edge of its target, and from its caption.
+pub const ARROW_X: f64 = 30.0;
+pub const ARROW_CAPTION_GAP: f64 = 13.0;
+/// The part of the target's width that the caption can't use.
+pub const ARROW_W: f64 = ARROW_X + ARROW_CAPTION_GAP + 1.0;
 
 /// The contents of a header card.
 #[derive(Clone)]
@@ -104,24 +121,24 @@ impl Field<'_> {
 
     fn width(&self, is_inline: bool) -> f64 {
         let label_w = width_of(self.label, LABEL);
-        match is_inline {
-            true if label_w > 0.0 => label_w + 8.0 + self.control_w(),
-            _ => label_w.max(self.control_w()),
+        if is_inline && label_w > 0.0 {
+            label_w + INLINE_LABEL_GAP + self.control_w()
+        } else {
+            label_w.max(self.control_w())
         }
     }
 
     /// Draws the field from the left edge of an area, centered in its height.
     fn draw(&self, painter: &mut Painter, area: Area, is_inline: bool) {
         let area = Area { w: self.width(is_inline), ..area };
-        let (label, control) = match is_inline {
-            true => (area, area.split_right(self.control_w(), 0.0).0),
-            false => {
-                let (label, control) = area.centered(area.w, FIELD_H).split_top(14.0, 4.0);
-                (label, Area { w: self.control_w(), ..control })
-            }
+        let (label, control) = if is_inline {
+            (area, area.split_right(self.control_w(), 0.0).0)
+        } else {
+            let (label, control) = area.centered(area.w, FIELD_H).split_top(LABEL_H, LABEL_GAP);
+            (label, Area { w: self.control_w(), ..control })
         };
 
-        painter.label_if_fits((label.x, label.center_y()), area.w, self.label, LABEL);
+        painter.label_if_fits(label.left_center(), area.w, self.label, LABEL);
         painter.control(control, &self.control);
         if !self.path.is_empty() {
             painter.shows(control.centered(control.w, CONTROL_H), self.path);
@@ -132,15 +149,13 @@ impl Field<'_> {
 impl<'a> Header<'a> {
     /// Creates a header with only a kind and a name.
     pub fn new(item: &'a Rc<Item>, kind: &'a str) -> Header<'a> {
-        let (status, note) = (String::new(), String::new());
-        let glyph = glyph_of(item.kind);
         Header {
             item,
             kind,
-            glyph,
+            glyph: glyph_of(item.kind),
             fields: Vec::new(),
-            status,
-            note,
+            status: String::new(),
+            note: String::new(),
             status_path: "",
             progress: None,
             look: Look::Normal,
@@ -180,7 +195,7 @@ impl<'a> Header<'a> {
         let inner_w = area.w - 2.0 * PADDING;
 
         let (arrangement, rows) = self.arrange(area, inner_w);
-        let rows_h = rows.len() as f64 * (FIELD_H + 6.0);
+        let rows_h = rows.len() as f64 * (FIELD_H + ROW_GAP);
         let card = Area { h: arrangement.title_h + rows_h + rows_h.min(4.0), ..area };
 
         let has_choices = self.offers_choices && board.choices.len() > 1;
@@ -193,13 +208,12 @@ impl<'a> Header<'a> {
             let beside = if rows.is_empty() { self.fields.as_slice() } else { &[] };
             name = self.draw_title(painter, title, arrangement, beside);
             if has_choices {
-                let (x, y) = (name.right() + 4.0, name.center_y() - 7.0);
-                painter.glyph_as("h-choose", x, y, (16.0, 16.0), "line-icon quiet");
+                painter.chevron_after(name, 4.0);
             }
 
             for row in &rows {
                 let row_area;
-                (row_area, below) = below.split_top(FIELD_H, 6.0);
+                (row_area, below) = below.split_top(FIELD_H, ROW_GAP);
                 draw_fields(painter, row_area, &self.fields[row.clone()], false);
             }
         });
@@ -210,12 +224,13 @@ impl<'a> Header<'a> {
         card
     }
 
-    /// Chooses the arrangement, and returns the fields of each extra row. Drops the fields for which
-    /// there is no space.
+    /// Chooses the arrangement, and returns the fields of each extra row. Drops the fields for
+    /// which there is no space.
     fn arrange(&mut self, area: Area, inner_w: f64) -> (Arrangement, Vec<std::ops::Range<usize>>) {
-        let preferred = match area.h >= ROOMY_FROM_H && self.progress.is_some() {
-            true => [ROOMY, LOW, DENSE],
-            false => [LOW, LOW, DENSE],
+        let preferred = if area.h >= ROOMY_FROM_H && self.progress.is_some() {
+            [ROOMY, LOW, DENSE]
+        } else {
+            [LOW, LOW, DENSE]
         };
         let can_wrap = area.w < WRAP_BELOW_W || area.h >= WRAP_FROM_H;
 
@@ -239,14 +254,14 @@ impl<'a> Header<'a> {
 
     /// Returns the width of everything in one row. A long name counts as if it were shortened.
     fn width(&self, arrangement: Arrangement) -> f64 {
-        let heading_w = self.heading().width(arrangement.heading_h).min(240.0) + CHEVRON_W;
+        let heading_w = self.heading().width(arrangement.heading_h).min(HEADING_W_MAX) + CHEVRON_W;
         heading_w + fields_w(&self.fields, arrangement) + self.status_w(arrangement)
     }
 
     fn status_w(&self, arrangement: Arrangement) -> f64 {
         let text_w = width_of(&self.status, arrangement.status_style);
         // Steps keep the controls in place while the numbers change.
-        let stable_w = (text_w / 20.0).ceil() * 20.0;
+        let stable_w = (text_w / STATUS_W_STEP).ceil() * STATUS_W_STEP;
         if !arrangement.has_progress {
             return stable_w;
         }
@@ -287,28 +302,24 @@ impl<'a> Header<'a> {
         let style = arrangement.status_style;
         let y = area.center_y();
 
-        if let Some((filled, total)) = self.progress.filter(|_| arrangement.has_progress) {
-            painter.down(area.x, y - 28.0, y + 28.0, "divider");
+        if arrangement.has_progress
+            && let Some((filled, total)) = self.progress
+        {
+            const DIVIDER_H: f64 = 56.0;
+            const BAR_H: f64 = 18.0;
+
+            painter.down(area.x, y - DIVIDER_H / 2.0, y + DIVIDER_H / 2.0, "divider");
             let (_, area) = area.split_left(PADDING, 0.0);
             painter.label((area.x, y - 16.0), area.w, &self.status, style);
-            painter.progress(Area { y: y + 4.0, h: 18.0, ..area }, filled, total);
+            painter.progress(Area { y: y + 4.0, h: BAR_H, ..area }, filled, total);
 
             let note_w = area.w - width_of(&self.status, style) - 8.0;
-            painter.label_if_fits(
-                (area.right(), y - 14.0),
-                note_w,
-                &self.note,
-                T12.quiet().right(),
-            );
+            painter.label_if_fits((area.right(), y - 14.0), note_w, &self.note, LABEL.right());
             return;
         }
 
-        let has_note = painter.label_if_fits(
-            (area.right(), y + 12.0),
-            area.w,
-            &self.note,
-            T12.quiet().right(),
-        );
+        let has_note =
+            painter.label_if_fits((area.right(), y + 12.0), area.w, &self.note, LABEL.right());
         let y = if has_note { y - 7.0 } else { y };
         painter.label((area.right(), y), area.w, &self.status, style.right());
     }
@@ -338,9 +349,9 @@ fn wrap(fields: &[Field<'_>], width: f64) -> Vec<std::ops::Range<usize>> {
     let mut used = 0.0;
     for (index, field) in fields.iter().enumerate() {
         used += GAP_MIN + field.width(false);
-        match rows.last_mut().filter(|_| used <= width) {
-            Some(row) => row.end = index + 1,
-            None => {
+        match rows.last_mut() {
+            Some(row) if used <= width => row.end = index + 1,
+            _ => {
                 rows.push(index..index + 1);
                 used = field.width(false);
             }

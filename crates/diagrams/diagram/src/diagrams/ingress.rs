@@ -1,6 +1,6 @@
-//! Lays out the Ingress diagram. Requests come from a client outside the cluster, and pass through the
-//! controller's Pod to Services and their Pods. The Ingress or Gateway and its TLS Secrets configure
-//! the controller, along dashed lines.
+//! Lays out the Ingress diagram. Requests come from a client outside the cluster, and pass through
+//! the controller's Pod to Services and their Pods. The Ingress or Gateway and its TLS Secrets
+//! configure the controller, along dashed lines.
 
 mod backends;
 mod places;
@@ -41,12 +41,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
     scene.painter().line(&places.boundary(), "boundary");
     let corner = (places.cluster.right() - CLUSTER_LABEL_DX, places.cluster.y + CLUSTER_LABEL_DY);
-    scene.painter().label(
-        corner,
-        places.cluster.w,
-        t!("ingress-label-cluster"),
-        T12.bold().quiet().right(),
-    );
+    let style = T12.bold().quiet().right();
+    scene.painter().label(corner, places.cluster.w, t!("ingress-label-cluster"), style);
 
     rules::draw(&mut scene, board, ingress, &model, places.card);
     let route = places.rules_wire();
@@ -201,12 +197,8 @@ fn draw_config(scene: &mut Scene, route: &[Point], label: &str, look: Look) {
         && bottom - top >= STRETCH_MIN
     {
         let y = bottom - ((bottom - top) / 2.0).min(LABEL_RISE_MAX);
-        scene.painter().label_if_fits(
-            (x + LABEL_GAP, y),
-            LABEL_W,
-            label,
-            T12.bold().ink(look.ink()),
-        );
+        let style = T12.bold().ink(look.ink());
+        scene.painter().label_if_fits((x + LABEL_GAP, y), LABEL_W, label, style);
     }
 }
 
@@ -261,11 +253,7 @@ fn draw_secret(scene: &mut Scene, secret: &Rc<Item>, area: Area) {
 
         let short = if look == Look::Failed { t!("ingress-label-unusable") } else { "" };
         let texts = [secret.state.word.as_str(), short];
-        painter.first_label(
-            (status.x, status.center_y()),
-            status.w + 4.0,
-            &texts,
-            T12.ink(look.ink()),
-        );
+        let at = status.left_center();
+        painter.first_label(at, status.w + 4.0, &texts, T12.ink(look.ink()));
     });
 }

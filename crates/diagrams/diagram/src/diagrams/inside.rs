@@ -24,8 +24,7 @@ use protocol::{Handle, HandleKind, Item, Model, View};
 use super::area::{Area, stand_in_for_hidden};
 use super::{TOP, namespace_caption};
 use crate::board::Board;
-use crate::painter::Shape;
-use crate::painter::n;
+use crate::painter::{Shape, n};
 use crate::scene::{LinkTarget, Scene, Size};
 use crate::shapes::small_button_width;
 use crate::style::{Ink, T12};
@@ -40,9 +39,21 @@ const BEAM_H: f64 = 9.0;
 const TALL_FROM: f64 = 340.0;
 /// The least width at which the controls fit beside the strip.
 const WIDE_FROM: f64 = 520.0;
-/// The least height in a narrow pane, where the stages are one above the other. A lower pane scrolls.
+/// The least height in a narrow pane, where the stages are one above the other. A lower pane
+/// scrolls.
 const STACKED_H_MIN: f64 = 300.0;
 const GAP: f64 = 6.0;
+/// The width of the two buttons that step through the decisions.
+const STEPS_W: f64 = 2.0 * ROW_H + 4.0;
+/// A component's diagram has narrower margins than others, and reaches this much lower.
+const MARGIN_MAX: f64 = 12.0;
+const OVERHANG: f64 = 5.0;
+const PREVIEW_TAG_W: f64 = 64.0;
+const STEP_ICON: f64 = 14.0;
+/// The width of a Pod's pill without a knob apart from its text: with only a name, and with a
+/// status.
+const PILL_FRAME_W: f64 = 37.0;
+const STATUS_PILL_FRAME_W: f64 = 44.0;
 
 /// The frame of a component's diagram: the strip of components above, and the controls.
 pub struct Frame<'a> {
@@ -86,17 +97,19 @@ impl<'a> Frame<'a> {
             _ => model::Frame::default(),
         };
         // Replaying each preview would hide what the slider changes.
-        scene.decision = model.later_pass.or(model.decision).filter(|_| !model.is_preview);
+        scene.decision = if model.is_preview { None } else { model.later_pass.or(model.decision) };
 
         let inside = Area::of(board, size);
-        let margin = (inside.x - 12.0).max(0.0);
-        let mut whole = inside.padded(-margin, -5.0).below(STRIP_BOTTOM - ROW_H);
+        let margin = (inside.x - MARGIN_MAX).max(0.0);
+        let mut whole = inside.padded(-margin, -OVERHANG).below(STRIP_BOTTOM - ROW_H);
         if whole.w < WIDE_FROM {
             whole = whole.at_least(STACKED_H_MIN);
         }
+
         // The strip stays in its place when the next decision is in another namespace.
         let (strip, body) = whole.split_top(ROW_H, BEAM_H + namespace_caption::height(board));
-        let is_running = model.components.iter().all(|it| it.view != view || it.is_running);
+        let is_running =
+            model.components.iter().all(|component| component.view != view || component.is_running);
         let mut frame = Frame { body, is_running, board, item, model, whole, open_chip: None };
 
         let suits_row = whole.h >= TALL_FROM || whole.w < WIDE_FROM;
@@ -107,7 +120,7 @@ impl<'a> Frame<'a> {
             strip
         } else {
             let rest = frame.draw_plug(scene, strip, whole.is_wide());
-            let (steps, rest) = rest.split_right(2.0 * ROW_H + 4.0, GAP);
+            let (steps, rest) = rest.split_right(STEPS_W, GAP);
             draw_steps(scene, steps);
             rest
         };
@@ -128,9 +141,9 @@ impl<'a> Frame<'a> {
     /// Joins the open component in the strip to its enlargement. Call it before drawing that.
     pub fn beam(&self, scene: &mut Scene, component: Area) {
         let Some(chip) = self.open_chip else { return };
-        let (left, right, top) = (n(chip.x + 3.0), n(chip.right() - 3.0), n(chip.bottom()));
-        let (low_left, low_right) = (n(component.x + 9.0), n(component.right() - 9.0));
-        let (edge, low) = (n(self.whole.y + ROW_H), n(component.y + 1.0));
+        let [left, right] = [chip.x + 3.0, chip.right() - 3.0].map(n);
+        let [low_left, low_right] = [component.x + 9.0, component.right() - 9.0].map(n);
+        let [top, edge, low] = [chip.bottom(), self.whole.y + ROW_H, component.y + 1.0].map(n);
 
         let outline =
             format!("M{left} {top}H{right}V{edge}L{low_right} {low}H{low_left}L{left} {edge}z");
@@ -139,16 +152,15 @@ impl<'a> Frame<'a> {
 
     /// Ends the layout.
     pub fn finish(self, mut scene: Scene) -> Scene {
-        let Area { x, .. } = self.whole;
-        let end =
-            scene.footer(&self.board.answer, [x, self.whole.right()], self.whole.bottom() + 5.0);
+        let edges = [self.whole.x, self.whole.right()];
+        let end = scene.footer(&self.board.answer, edges, self.whole.bottom() + OVERHANG);
         scene.h = end + 2.0;
         stand_in_for_hidden(&mut scene, self.board);
         scene
     }
 
     fn draw_control_row(&self, scene: &mut Scene, row: Area) {
-        let (steps, rest) = row.split_left(2.0 * ROW_H + 4.0, 2.0 * GAP);
+        let (steps, rest) = row.split_left(STEPS_W, 2.0 * GAP);
         draw_steps(scene, steps);
         let mut rest = self.draw_plug(scene, rest, true);
         if self.model.command.is_empty() || self.is_narrow() {
@@ -156,13 +168,9 @@ impl<'a> Frame<'a> {
         }
 
         if self.model.is_preview {
-            let (tag, line) = rest.split_left(64.0, GAP);
-            scene.painter().label(
-                (tag.x, tag.center_y()),
-                tag.w,
-                t!("inside-preview"),
-                T12.bold().ink(Ink::Time),
-            );
+            let (tag, line) = rest.split_left(PREVIEW_TAG_W, GAP);
+            let style = T12.bold().ink(Ink::Time);
+            scene.painter().label(tag.left_center(), tag.w, t!("inside-preview"), style);
             rest = line;
         }
 
@@ -171,7 +179,7 @@ impl<'a> Frame<'a> {
         let line = format!("$ {}", self.model.command);
         let piped = self.model.command.rsplit_once(" | kubectl ");
         let short = piped.map_or(String::new(), |(_, words)| format!("$ kubectl {words}"));
-        let at = (rest.x, rest.center_y());
+        let at = rest.left_center();
         let painter = scene.painter();
         let is_drawn = painter.first_label(at, rest.w, &[&line, &short], T12.mono().ink(Ink::Time));
         // Present hides a command that has run, because its own command line shows it.
@@ -207,7 +215,7 @@ fn draw_steps(scene: &mut Scene, area: Area) {
         (previous, "h-left", t!("inside-previous"), LinkTarget::Previous),
         (next, "h-right", t!("inside-next"), LinkTarget::Next),
     ] {
-        let Area { x, y, w, h } = button.centered(14.0, 14.0);
+        let Area { x, y, w, h } = button.centered(STEP_ICON, STEP_ICON);
         scene.painter().rounded(button, button.h / 2.0, "shape-panel");
         scene.painter().glyph_as(icon, x, y, (w, h), "line-icon heavy");
         scene.lead(button, label, target);

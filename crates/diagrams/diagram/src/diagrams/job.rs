@@ -9,7 +9,7 @@ use protocol::model::job::{Job, Phase};
 use protocol::{HandleKind, Item, Kind};
 
 use super::area::{children, model};
-use super::header::{Field, Header};
+use super::header::{ARROW_CAPTION_GAP, ARROW_W, ARROW_X, Field, Header, LONG_ARROW_FROM_H};
 use crate::area::Area;
 use crate::board::Board;
 use crate::scene::{Scene, Size};
@@ -19,20 +19,28 @@ use completions::Completions;
 
 const BODY_H_MIN: f64 = 48.0;
 const PADDING: f64 = 12.0;
+/// The top padding of a region that is lower than `ROOMY_FROM_H`.
+const LOW_PADDING: f64 = 7.0;
+const ROOMY_FROM_H: f64 = 200.0;
+/// The length of the arrow to the region, with and without space to spare.
+const LONG_ARROW_H: f64 = 36.0;
+const ARROW_H: f64 = 24.0;
 
 /// Lays out the Job diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(item) = children(board, None, Kind::Job).next() else { return scene };
-    let (job, area) = (model!(item, Job), Area::of(board, size));
+    let job = model!(item, Job);
+    let area = Area::of(board, size);
 
     let card = header(item, &job).draw(&mut scene, board, area);
-    let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 36.0 } else { 24.0 };
+    let arrow_h =
+        if area.bottom() - card.bottom() >= LONG_ARROW_FROM_H { LONG_ARROW_H } else { ARROW_H };
     let body = area.below(card.bottom() + arrow_h).at_least(BODY_H_MIN);
     draw_pace(&mut scene, &job, Area { y: card.bottom(), h: arrow_h, ..area });
 
     scene.painter().region(body, look(&job));
-    let padding = if body.h >= 200.0 { PADDING } else { 7.0 };
+    let padding = if body.h >= ROOMY_FROM_H { PADDING } else { LOW_PADDING };
     let inner = body.inset(PADDING).below(body.y + padding);
     Completions::of(board, item, &job).draw(&mut scene, inner);
     area.finish(scene, board, body.bottom())
@@ -84,16 +92,13 @@ fn draw_pace(scene: &mut Scene, job: &Job, between: Area) {
         Some(_) => pace.clone(),
     };
 
-    let (painter, x) = (scene.painter(), between.x + 30.0);
+    let painter = scene.painter();
+    let x = between.x + ARROW_X;
     let is_running = job.phase == Phase::Running;
     let arrow_look = if is_running { Look::Active } else { Look::Normal };
     painter.arrow(&[(x, between.y), (x, between.bottom())], arrow_look);
 
     let style = T14.bold().ink(look(job).ink());
-    painter.first_label(
-        (x + 13.0, between.center_y()),
-        between.w - 44.0,
-        &[&with_mode, &pace],
-        style,
-    );
+    let at = (x + ARROW_CAPTION_GAP, between.center_y());
+    painter.first_label(at, between.w - ARROW_W, &[&with_mode, &pace], style);
 }

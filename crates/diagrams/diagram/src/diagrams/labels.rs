@@ -1,5 +1,6 @@
-//! Lays out the Labels diagram: the Service or Deployment with its selector on top, and below it the
-//! matching Pods in a region beside the other Pods. A Service also has its clients and endpoints.
+//! Lays out the Labels diagram: the Service or Deployment with its selector on top, and below it
+//! the matching Pods in a region beside the other Pods. A Service also has its clients and
+//! endpoints.
 
 use std::rc::Rc;
 
@@ -9,11 +10,13 @@ use protocol::model::service::Backend;
 use protocol::{Item, Kind, Model, StatusIcon};
 
 use super::area::{children, model, of_kind};
+use super::containers::CHEVRON_W;
 use super::selection::{ChipStyle, Plan, Selected, Source, Split, selector_chip};
-use super::subject::{CHEVRON_W, SubjectCard, client_card};
+use super::subject::{SubjectCard, client_card};
 use crate::area::Area;
 use crate::board::Board;
 use crate::marks::glyph_of;
+use crate::painter::Painter;
 use crate::scene::{Scene, Size};
 use crate::shapes::{CONTROL_H, Heading, Look};
 use crate::style::{T13, T14, T20, T40, TextStyle};
@@ -25,6 +28,30 @@ const STACKED_BELOW_W: f64 = 400.0;
 const ROOMY_FROM_H: f64 = 310.0;
 const PADDING: f64 = 16.0;
 const CARD_W_MAX: f64 = 620.0;
+/// The height of the cards on top, and the gap below them, in a roomy and in a small pane.
+const ROOMY_CARD_H: f64 = 80.0;
+const ROOMY_GAP: f64 = 40.0;
+const CARD_H: f64 = 52.0;
+const GAP: f64 = 24.0;
+/// From this height, a card has larger text.
+const LARGE_TEXT_FROM_H: f64 = 70.0;
+const BODY_H_MIN: f64 = 64.0;
+/// From this height, a compact pane has the clients and the endpoints above the subject.
+const TWO_ROWS_FROM_H: f64 = 440.0;
+const ROW_GAP: f64 = 20.0;
+/// The most of its card that the subject's name takes.
+const HEADING_W_SHARE: f64 = 0.48;
+
+/// The widths of a Service's clients and endpoints, and of the wires to them.
+struct FlankWidths {
+    clients: f64,
+    endpoints: f64,
+    wire: f64,
+}
+
+const WIDE: FlankWidths = FlankWidths { clients: 124.0, endpoints: 220.0, wire: 52.0 };
+const MEDIUM: FlankWidths = FlankWidths { clients: 72.0, endpoints: 92.0, wire: 24.0 };
+const ABOVE: FlankWidths = FlankWidths { clients: 124.0, endpoints: 124.0, wire: 0.0 };
 
 /// Lays out the Labels diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
@@ -38,12 +65,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let is_roomy = area.h >= ROOMY_FROM_H && !area.is_compact();
     let card = draw_top(&mut scene, board, subject, &selection, area, is_roomy);
 
-    let gap = if is_roomy { 40.0 } else { 24.0 };
-    let body = area.below(card.bottom() + gap).at_least(if is_stacked {
-        Plan::STACKED_H_MIN
-    } else {
-        64.0
-    });
+    let gap = if is_roomy { ROOMY_GAP } else { GAP };
+    let h_min = if is_stacked { Plan::STACKED_H_MIN } else { BODY_H_MIN };
+    let body = area.below(card.bottom() + gap).at_least(h_min);
     let selected = Selected {
         board,
         subject,
@@ -92,33 +116,33 @@ fn draw_top(
     area: Area,
     is_roomy: bool,
 ) -> Area {
-    let row = Area { h: if is_roomy { 80.0 } else { 52.0 }, ..area };
+    let row = Area { h: if is_roomy { ROOMY_CARD_H } else { CARD_H }, ..area };
     let flanks = children(board, None, Kind::Client).next().zip(selection.endpoints);
     let is_flanked = !area.is_compact();
-    let Some((clients, endpoints)) = flanks.filter(|_| is_flanked || area.h >= 440.0) else {
+    let has_space = is_flanked || area.h >= TWO_ROWS_FROM_H;
+    let flanks = if has_space { flanks } else { None };
+    let Some((clients, endpoints)) = flanks else {
         let card = row.centered(CARD_W_MAX, row.h);
         draw_subject(scene, board, subject, selection, card);
         return card;
     };
 
-    let is_wide = area.is_wide();
-    let (clients_area, rest) =
-        row.split_left(if is_flanked && !is_wide { 72.0 } else { 124.0 }, 0.0);
-    let endpoints_w = if is_wide {
-        220.0
+    let widths = if area.is_wide() {
+        WIDE
     } else if is_flanked {
-        92.0
+        MEDIUM
     } else {
-        124.0
+        ABOVE
     };
-    let (endpoints_area, between) = rest.split_right(endpoints_w, 0.0);
+    let (clients_area, rest) = row.split_left(widths.clients, 0.0);
+    let (endpoints_area, between) = rest.split_right(widths.endpoints, 0.0);
 
     let (card, request, link) = if is_flanked {
-        let card = between.inset(if is_wide { 52.0 } else { 24.0 }).centered(CARD_W_MAX, row.h);
+        let card = between.inset(widths.wire).centered(CARD_W_MAX, row.h);
         let y = row.center_y();
         (card, [(clients_area.right(), y), (card.x, y)], [(card.right(), y), (endpoints_area.x, y)])
     } else {
-        let card = row.moved(0.0, row.h + 20.0);
+        let card = row.moved(0.0, row.h + ROW_GAP);
         let down = |from: Area| [(from.center_x(), from.bottom()), (from.center_x(), card.y)];
         (card, down(clients_area), down(endpoints_area))
     };
@@ -143,10 +167,10 @@ fn draw_subject(
     card: Area,
 ) {
     let caption = if subject.kind == Kind::Service { "Service" } else { "Deployment" };
-    let inner =
-        card.local().inset(PADDING).centered(card.w, if card.h >= 70.0 { 52.0 } else { 40.0 });
+    let heading_h = if card.h >= LARGE_TEXT_FROM_H { 52.0 } else { 40.0 };
+    let inner = card.local().inset(PADDING).centered(card.w, heading_h);
     let heading = Heading { glyph: glyph_of(subject.kind), caption, name: &subject.label };
-    let heading_w = (heading.width(inner.h) + CHEVRON_W).min(inner.w * 0.48);
+    let heading_w = (heading.width(inner.h) + CHEVRON_W).min(inner.w * HEADING_W_SHARE);
 
     let chip_w_max = inner.w - heading_w - 6.0;
     let chip = selector_chip(subject, &selection.selector, chip_w_max);
@@ -161,36 +185,45 @@ fn draw_subject(
         SubjectCard { item: subject, caption, look: Look::Normal, title, delete: None };
     subject_card.draw(scene, board, card, &|painter| {
         if has_label {
-            painter.label((rest.right(), rest.center_y()), label_w, label, T14.quiet().right());
+            painter.label(rest.right_center(), label_w, label, T14.quiet().right());
         }
         painter.control(chip_area, &chip);
         painter.shows(chip_area.centered(chip_area.w, CONTROL_H), "spec.selector");
     });
 }
 
-/// Draws the number of ready endpoints, and their names if there is space. A Pod that has left is
-/// struck out.
+/// Draws the number of ready endpoints, and their names if there is space.
 fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
-    const LINE_H: f64 = 20.0;
+    const COUNT_W: f64 = 72.0;
+    const NAMES_W_MIN: f64 = 100.0;
+
     let painter = scene.painter();
     painter.panel(area, if count == 0 { Look::Failed } else { Look::Normal });
 
-    let (number, names) = area.inset(12.0).split_left(72.0, 6.0);
-    let (caption_y, number_y, style) =
-        if area.h >= 70.0 { (-21.0, 12.0, T40.bold()) } else { (-13.0, 9.0, T20.bold()) };
-    painter.label((number.x, area.center_y() + caption_y), number.w, "Endpoints", T13.quiet());
-    let style = if count >= 100 { T20.bold() } else { style };
-    painter.label((number.x, area.center_y() + number_y), number.w, &count.to_string(), style);
-    if names.w < 100.0 {
-        return;
+    let (number, names) = area.inset(12.0).split_left(COUNT_W, 6.0);
+    let is_large = area.h >= LARGE_TEXT_FROM_H;
+    let (caption_dy, number_dy) = if is_large { (-21.0, 12.0) } else { (-13.0, 9.0) };
+    // Three large digits wouldn't fit.
+    let style = if is_large && count < 100 { T40.bold() } else { T20.bold() };
+    painter.label((number.x, area.center_y() + caption_dy), number.w, "Endpoints", T13.quiet());
+    painter.label((number.x, area.center_y() + number_dy), number.w, &count.to_string(), style);
+
+    if names.w >= NAMES_W_MIN {
+        draw_endpoint_names(painter, board, count, names);
     }
+}
+
+/// Lists the ready endpoints, followed by a Pod that has left, which is struck out.
+fn draw_endpoint_names(painter: &mut Painter, board: &Board, count: u32, names: Area) {
+    const LINE_H: f64 = 20.0;
 
     let pods = |is_listed: fn(&Backend) -> bool| {
         of_kind(board, Kind::Pod)
-            .filter(move |pod| matches!(&pod.model, Model::Backend(it) if is_listed(it)))
+            .filter(move |pod| matches!(&pod.model, Model::Backend(backend) if is_listed(backend)))
     };
-    let lines_max = ((area.h - 8.0) / LINE_H) as usize;
-    let former = pods(|backend| backend.has_left).next().filter(|_| lines_max > 2 || count < 2);
+    let lines_max = ((names.h - 8.0) / LINE_H) as usize;
+    let has_spare_line = lines_max > 2 || count < 2;
+    let former = if has_spare_line { pods(|backend| backend.has_left).next() } else { None };
     let free = lines_max - usize::from(former.is_some());
 
     // If they don't all fit, the last line counts the rest.
@@ -223,6 +256,11 @@ fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
 fn draw_cut_wire(scene: &mut Scene, board: &Board, plan: &Plan<'_>, card: Area) {
     /// How much wider than the Pod its caption may be.
     const OVERHANG_W: f64 = 24.0;
+    /// The length of wire from which it has a caption.
+    const CAPTION_FROM_H: f64 = 48.0;
+    /// Half the width of the bar at which the wire stops.
+    const BAR_REACH: f64 = 12.0;
+
     let first = plan.others.as_ref().and_then(|others| others.placement.pills.first());
     let Some((pod, pill)) = first else { return };
     let x = pill.center_x();
@@ -241,10 +279,10 @@ fn draw_cut_wire(scene: &mut Scene, board: &Board, plan: &Plan<'_>, card: Area) 
 
     let caption_y = pill.y - 14.0;
     let painter = scene.painter();
-    let has_caption = pill.y - card.bottom() >= 48.0
+    let has_caption = pill.y - card.bottom() >= CAPTION_FROM_H
         && painter.label_if_fits((x, caption_y), caption_w, &caption, T14.bold().centered());
 
     let end = if has_caption { caption_y - 16.0 } else { pill.y - 12.0 };
     painter.wire(&[(x, card.bottom() + 3.0), (x, end)], Look::Absent);
-    painter.wire(&[(x - 12.0, end), (x + 12.0, end)], Look::Normal);
+    painter.wire(&[(x - BAR_REACH, end), (x + BAR_REACH, end)], Look::Normal);
 }

@@ -15,8 +15,12 @@ use crate::text::width_of;
 const CAPTION_H: f64 = 14.0;
 const ICON: f64 = 13.0;
 const GAP: f64 = 5.0;
+/// The distance of the caption's middle from a component's strip, and from the summary line.
+const BELOW_STRIP_Y: f64 = 12.0;
+const BELOW_SUMMARY_Y: f64 = 13.0;
 
-/// Returns the namespace that a diagram's caption has to name. A diagram of the whole cluster has none.
+/// Returns the namespace that a diagram's caption has to name. A diagram of the whole cluster has
+/// none.
 pub fn namespace_of(view: View, board: &Board) -> Option<&str> {
     let namespace = match (view, board.focus.as_deref()) {
         // These have the namespace as their title.
@@ -30,7 +34,8 @@ pub fn namespace_of(view: View, board: &Board) -> Option<&str> {
     (namespace != "default").then_some(namespace)
 }
 
-/// Returns the object that a component's decision is about: its Service, its Pod, or else any other.
+/// Returns the object that a component's decision is about: its Service, its Pod, or else any
+/// other.
 fn decided_object(board: &Board) -> Option<&Item> {
     let rank = |item: &&Item| match (&item.model, item.kind) {
         _ if item.parent.is_some() => 3,
@@ -51,7 +56,7 @@ pub fn height(board: &Board) -> f64 {
 /// Draws the caption above a diagram, or below the strip of a component's.
 pub fn draw(scene: &mut Scene, view: View, board: &Board, size: Size) {
     let Some(namespace) = &board.namespace else { return };
-    let y = if view.is_inside() { STRIP_BOTTOM + 12.0 } else { TOP + 13.0 };
+    let y = if view.is_inside() { STRIP_BOTTOM + BELOW_STRIP_Y } else { TOP + BELOW_SUMMARY_Y };
     let (icon, text) = Area::inside_margins(size).split_left(ICON, GAP);
     let (kind, name) = text.split_left(width_of("Namespace", T12), GAP);
 

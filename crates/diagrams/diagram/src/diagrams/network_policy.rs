@@ -27,13 +27,20 @@ const BESIDE_W_MIN: f64 = 410.0;
 /// The minimum size of the region.
 const REGION_W_MIN: f64 = 180.0;
 const REGION_H: f64 = 150.0;
+/// The greatest width of the region beside the matrix, and its usual share of the diagram's.
+const REGION_W_MAX: f64 = 340.0;
+const REGION_W_SHARE: f64 = 0.29;
 const TITLE_H: f64 = 32.0;
 const GAP: f64 = 8.0;
+const HEADER_GAP: f64 = 10.0;
+const SIDE_GAP: f64 = 12.0;
+const TITLE_PADDING: f64 = 12.0;
 const ARROW_GAP: f64 = 16.0;
 /// The minimum and maximum height of a policy or a check.
 const BOX_H_MIN: f64 = 48.0;
 const BOX_H_MAX: f64 = 104.0;
 const LINE_H: f64 = 15.0;
+const BUTTON_H: f64 = 24.0;
 
 /// The connection that the summary describes.
 #[derive(Clone, Copy)]
@@ -50,22 +57,23 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let area = Area::of(board, size);
 
     let card = header(namespace).draw(&mut scene, board, area);
-    let body = area.below(card.bottom() + 10.0);
+    let body = area.below(card.bottom() + HEADER_GAP);
+
     let is_stacked = if area.h < STACKED_FROM_H { area.w < BESIDE_W_MIN } else { area.is_narrow() };
     let highlight = highlight(board);
     let is_empty = highlight.is_none() && board.root(Kind::Object).is_none();
     let (region, matrix) = match (is_stacked, is_empty) {
         (true, true) => body.split_bottom(REGION_H / 2.0, GAP),
         (true, false) => body.split_bottom(REGION_H, GAP),
-        (false, true) => body.split_right(REGION_W_MIN, GAP + 4.0),
-        (false, false) => body.split_right((area.w * 0.29).clamp(REGION_W_MIN, 340.0), GAP + 4.0),
+        (false, true) => body.split_right(REGION_W_MIN, SIDE_GAP),
+        (false, false) => {
+            body.split_right((area.w * REGION_W_SHARE).clamp(REGION_W_MIN, REGION_W_MAX), SIDE_GAP)
+        }
     };
 
     let bottom = matrix::draw(&mut scene, board, &namespace.name, matrix, highlight);
-    let region = match is_stacked {
-        true => Area { y: bottom + GAP, ..region },
-        false => region.at_least(REGION_H),
-    };
+    let region =
+        if is_stacked { Area { y: bottom + GAP, ..region } } else { region.at_least(REGION_H) };
 
     scene.painter().region(region, Look::Normal);
     match highlight {
@@ -97,8 +105,8 @@ fn highlight(board: &Board) -> Option<Highlight<'_>> {
 
 /// Draws a region's title, and returns the space below it.
 fn draw_title(painter: &mut Painter, region: Area, title: &str) -> Area {
-    let at = (region.x + 12.0, region.y + TITLE_H / 2.0 + 1.0);
-    painter.name(at, region.w - 24.0, title, T14.bold());
+    let at = (region.x + TITLE_PADDING, region.y + TITLE_H / 2.0 + 1.0);
+    painter.name(at, region.w - 2.0 * TITLE_PADDING, title, T14.bold());
     region.padded(GAP, GAP).below(region.y + TITLE_H)
 }
 
@@ -136,11 +144,14 @@ fn draw_checks(painter: &mut Painter, highlight: Highlight<'_>, region: Area) {
 
 /// Draws a name above as many lines of an explanation as fit, centered in a box.
 fn draw_explained(painter: &mut Painter, area: Area, card: Card<'_>, explanation: &str) {
+    const HIGH_TITLE_FROM_H: f64 = 72.0;
+    const LARGE_TEXT_FROM_H: f64 = 90.0;
+
     let inner = area.padded(9.0, 3.0);
-    let title_h = if area.h >= 72.0 { 34.0 } else { 22.0 };
-    let style = if area.h >= 90.0 { T13.quiet() } else { T12.quiet() };
-    let most = (((inner.h - title_h) / LINE_H) as usize).max(1);
-    let lines = lines(explanation, inner.w, style, most);
+    let title_h = if area.h >= HIGH_TITLE_FROM_H { 34.0 } else { 22.0 };
+    let style = if area.h >= LARGE_TEXT_FROM_H { T13.quiet() } else { T12.quiet() };
+    let lines_max = (((inner.h - title_h) / LINE_H) as usize).max(1);
+    let lines = lines(explanation, inner.w, style, lines_max);
 
     let text_h = if explanation.is_empty() { 0.0 } else { lines.len() as f64 * LINE_H + 3.0 };
     let (title, text) = inner.centered(inner.w, title_h + text_h).split_top(title_h, 0.0);
@@ -160,8 +171,10 @@ fn draw_policies(scene: &mut Scene, board: &Board, namespace: &str, region: Area
 
     let unsent = unsent(board, None, listing("NetworkPolicy", namespace, ""));
     let is_crowded = unsent.hidden > 0 || count_fitting(area.h, BOX_H_MIN, GAP) < all.len();
-    let (button, list) = if is_crowded { area.split_bottom(24.0, 5.0) } else { (area, area) };
+    let (button, list) = if is_crowded { area.split_bottom(BUTTON_H, 5.0) } else { (area, area) };
     let count = count_fitting(list.h, BOX_H_MIN, GAP).min(all.len());
+
+    // The subject always gets a box.
     if let Some(at) = all.iter().position(|policy| policy.is_subject).filter(|at| *at >= count) {
         all.swap(0, at);
     }

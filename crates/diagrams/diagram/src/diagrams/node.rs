@@ -7,7 +7,7 @@ use i18n::t;
 use protocol::model::cluster::ClusterNode;
 use protocol::{HandleKind, Item, Kind, Model, StatusIcon};
 
-use super::pods::{PillDemand, Pills, PodGrid};
+use super::pods::{PillDemand, Pills, Placement, PodGrid};
 use super::severity;
 use crate::area::Area;
 use crate::board::Board;
@@ -27,6 +27,22 @@ const SMALL_LINE_H: f64 = 22.0;
 const TWO_LINES_H: f64 = 38.0;
 /// From this height, a node has wider margins and larger components.
 pub const ROOMY_FROM_H: f64 = 190.0;
+/// From this width too. With it, a node that is `TWO_LINES_FROM_H` high has its status below its
+/// name.
+const ROOMY_FROM_W: f64 = 200.0;
+const TWO_LINES_FROM_H: f64 = 140.0;
+/// A lower node has the small line.
+const LINE_FROM_H: f64 = 84.0;
+/// The margin, and the height of the header, in a roomy node and in any other.
+const ROOMY_MARGIN: f64 = 10.0;
+const ROOMY_HEADER_H: f64 = 26.0;
+const MARGIN: f64 = 5.0;
+const HEADER_H: f64 = 20.0;
+/// The padding of a base that is narrower than `NARROW_BASE_W`, or that the caller draws in.
+const BASE_PADDING: f64 = 6.0;
+const NARROW_BASE_W: f64 = 130.0;
+/// The gap between a name and the status after it.
+const STATUS_GAP: f64 = 8.0;
 const BUTTON_H: f64 = 26.0;
 /// The widths from which the base has the Cordon button's knob, and also its label.
 const KNOB_FROM_W: f64 = 100.0;
@@ -60,25 +76,27 @@ impl NodeBox {
     /// Arranges a node in an area.
     pub fn new(area: Area) -> NodeBox {
         let base_h = match (area.w, area.h) {
-            (200.0.., 140.0..) => TWO_LINES_H,
-            (_, 84.0..) => LINE_H,
+            (ROOMY_FROM_W.., TWO_LINES_FROM_H..) => TWO_LINES_H,
+            (_, LINE_FROM_H..) => LINE_H,
             _ => SMALL_LINE_H,
         };
-        let margin = if area.h >= ROOMY_FROM_H && area.w >= 200.0 { 10.0 } else { 5.0 };
+        let margin =
+            if area.h >= ROOMY_FROM_H && area.w >= ROOMY_FROM_W { ROOMY_MARGIN } else { MARGIN };
         NodeBox { area, margin, base_h, top_h: 0.0, reserved_w: 0.0 }
     }
 
     /// Returns a row across the top of the node, and keeps the Pods below it.
     pub fn reserve_header(&mut self) -> Area {
-        let h = if self.area.h >= ROOMY_FROM_H { 26.0 } else { 20.0 };
+        let h = if self.area.h >= ROOMY_FROM_H { ROOMY_HEADER_H } else { HEADER_H };
         self.top_h = self.margin + h;
         Area { h, ..self.area.padded(self.margin, self.margin) }
     }
 
     /// Returns the right end of the base.
     pub fn reserve_in_base(&mut self, width: f64) -> Area {
-        (self.base_h, self.reserved_w) = (LINE_H, width + 2.0);
-        self.area.inset(6.0).split_bottom(LINE_H, 0.0).0.split_right(width, 0.0).0
+        self.base_h = LINE_H;
+        self.reserved_w = width + 2.0;
+        self.area.inset(BASE_PADDING).split_bottom(LINE_H, 0.0).0.split_right(width, 0.0).0
     }
 
     /// Draws the node, and returns the area for its Pods.
@@ -101,7 +119,7 @@ impl NodeBox {
     }
 
     fn draw_base(&self, painter: &mut Painter, node: &Item, base: Area) {
-        let row = base.inset(if base.w < 130.0 { 6.0 } else { self.margin + 4.0 });
+        let row = base.inset(if base.w < NARROW_BASE_W { BASE_PADDING } else { self.margin + 4.0 });
         let mut text = Area { w: row.w - self.reserved_w, ..row };
 
         // In a narrow base, the status of a node that is down matters more than its button.
@@ -205,11 +223,11 @@ fn draw_line(painter: &mut Painter, node: &Item, area: Area) {
     painter.glyph(glyph(node), icon.x, y - ICON / 2.0, ICON);
 
     // A cloud's long names must not hide a problem.
-    let problem_w = problem(node).map_or(0.0, |(text, _)| width_of(text, T12.bold()) + 8.0);
+    let problem_w = problem(node).map_or(0.0, |(text, _)| width_of(text, T12.bold()) + STATUS_GAP);
     let name_w = (text.w - problem_w).max(NAME_W_MIN).min(text.w);
     let style = if width_of(&node.label, T13.bold()) <= name_w { T13.bold() } else { T12.bold() };
     painter.name((text.x, y), name_w, &node.label, style);
-    let (_, rest) = text.split_left(width_of(&node.label, style).min(name_w), 8.0);
+    let (_, rest) = text.split_left(width_of(&node.label, style).min(name_w), STATUS_GAP);
     draw_status(painter, node, rest, Anchor::Right);
 }
 
@@ -257,7 +275,9 @@ fn draw_status(painter: &mut Painter, node: &Item, area: Area, anchor: Anchor) {
 /// Draws the shares of CPU and memory that are requested, as far as they fit and are worth a look.
 fn draw_gauges(painter: &mut Painter, node: &ClusterNode, area: Area, anchor: Anchor) {
     const LABEL_W: f64 = 31.0;
-    const BAR_W: (f64, f64) = (18.0, 44.0);
+    const BAR_W_MIN: f64 = 18.0;
+    const BAR_W_MAX: f64 = 44.0;
+    const BAR_H: f64 = 6.0;
     const GAP: f64 = 6.0;
 
     if node.cpu_percent.max(node.memory_percent) < GAUGES_FROM_PERCENT {
@@ -265,23 +285,30 @@ fn draw_gauges(painter: &mut Painter, node: &ClusterNode, area: Area, anchor: An
     }
 
     let mut gauges = [("CPU", node.cpu_percent), (t!("plane-memory-short"), node.memory_percent)];
-    let count = crate::area::count_fitting(area.w, LABEL_W + BAR_W.0, GAP).min(gauges.len());
+    let count = crate::area::count_fitting(area.w, LABEL_W + BAR_W_MIN, GAP).min(gauges.len());
+    // If only one gauge fits, it's one that is worth a look.
     if count == 1 && node.cpu_percent < GAUGES_FROM_PERCENT {
         gauges.reverse();
     }
-    let w = area.w.min(count as f64 * (LABEL_W + BAR_W.1 + GAP) - GAP);
+
+    let w = area.w.min(count as f64 * (LABEL_W + BAR_W_MAX + GAP) - GAP);
     let (row, _) =
         if anchor == Anchor::Left { area.split_left(w, 0.0) } else { area.split_right(w, 0.0) };
 
     for ((label, percent), area) in gauges.into_iter().zip(row.columns(&[1.0; 2][..count], GAP)) {
-        let (_, bar) = area.centered(area.w, 6.0).split_left(LABEL_W, 0.0);
-        painter.label((area.x, area.center_y()), LABEL_W, label, T12.quiet());
-        painter.rounded(bar, 3.0, "well");
-        painter.rounded(Area { w: bar.w * f64::from(percent) / 100.0, ..bar }, 3.0, "fill-bar");
+        let (_, bar) = area.centered(area.w, BAR_H).split_left(LABEL_W, 0.0);
+        painter.label(area.left_center(), LABEL_W, label, T12.quiet());
+        painter.rounded(bar, BAR_H / 2.0, "well");
+        painter.rounded(
+            Area { w: bar.w * f64::from(percent) / 100.0, ..bar },
+            BAR_H / 2.0,
+            "fill-bar",
+        );
     }
 }
 
-/// Draws a node's Pods, and returns those that are pills. `demand` is what the neighboring nodes need.
+/// Draws a node's Pods, and returns those that are pills. `demand` is what the neighboring nodes
+/// need.
 ///
 /// System Pods come last, and become dots before the user's Pods lose their knobs or whole names.
 pub fn draw_pods<'a>(
@@ -290,7 +317,6 @@ pub fn draw_pods<'a>(
     area: Area,
     demand: PillDemand,
 ) -> Vec<(&'a Rc<Item>, Area)> {
-    let style = |_: &Item| PillStyle::default();
     let part = |muted: bool| {
         let slots = grid.slots.iter().filter(|slot| slot.is_some_and(|pod| is_muted(pod) == muted));
         PodGrid {
@@ -299,13 +325,12 @@ pub fn draw_pods<'a>(
             ..PodGrid::default()
         }
     };
-    let (own, system) = (part(false), part(true));
+    let own = part(false);
+    let system = part(true);
     grid.slots = [own.slots.as_slice(), &system.slots].concat();
 
     if let Some(all) = grid.place_whole(area, demand, Pills::WithStatus) {
-        let all = all.start_at(area.y);
-        all.draw(scene, &style);
-        return all.pills;
+        return draw_plain(scene, all.start_at(area.y));
     }
     grid.pill_h_max = Some(UNEVEN_PILL_H);
 
@@ -317,16 +342,13 @@ pub fn draw_pods<'a>(
 
     for pills in [Pills::WithStatus, Pills::NameOnly] {
         if let Some(all) = grid.place_whole(area, PillDemand::default(), pills) {
-            let all = all.start_at(area.y);
-            all.draw(scene, &style);
-            return all.pills;
+            return draw_plain(scene, all.start_at(area.y));
         }
         for (dots_area, rest) in splits.clone() {
             if let Some(own) = own.place_whole(*rest, PillDemand::default(), pills) {
-                let own = own.start_at(area.y);
-                own.draw(scene, &style);
-                system.place_dots(*dots_area).draw(scene, &style);
-                return own.pills;
+                let pills = draw_plain(scene, own.start_at(area.y));
+                draw_plain(scene, system.place_dots(*dots_area));
+                return pills;
             }
         }
     }
@@ -335,7 +357,12 @@ pub fn draw_pods<'a>(
     grid.pill_h_max = Some(LINE_H);
     let is_tiny = area.h < CONTROL_H && area.w < PILLS_FROM_W;
     let placement = if is_tiny { grid.place_in_row(area) } else { grid.place(area) };
-    placement.draw(scene, &style);
+    draw_plain(scene, placement)
+}
+
+/// Draws Pods in the default style, and returns those that are pills.
+fn draw_plain<'a>(scene: &mut Scene, placement: Placement<'a>) -> Vec<(&'a Rc<Item>, Area)> {
+    placement.draw(scene, &|_| PillStyle::default());
     placement.pills
 }
 

@@ -16,11 +16,21 @@ use crate::text::width_of;
 pub const MORE_H: f64 = 28.0;
 /// The gap after a button.
 const GAP: f64 = 8.0;
+const GAP_ABOVE: f64 = 4.0;
+/// The width of a button apart from its text.
+const BUTTON_MARGINS: f64 = 16.0;
+/// The gap between a button and the label before it, and that label's baseline.
+const LABEL_GAP: f64 = 6.0;
+const LABEL_BASELINE: f64 = 20.0;
 
 /// Returns the listing of a kind's objects that match a label selector.
 pub fn listing(kind: &str, namespace: &str, selector: &str) -> Listing {
-    let (kind, namespace, selector) = (kind.into(), namespace.into(), selector.into());
-    Listing { kind, namespace, selector, filter: String::new() }
+    Listing {
+        kind: kind.into(),
+        namespace: namespace.into(),
+        selector: selector.into(),
+        filter: String::new(),
+    }
 }
 
 /// Returns the worker's count of the objects of a kind that it didn't send. With a `parent`, only
@@ -87,21 +97,23 @@ pub fn more_w(&Overflow { hidden, failing, .. }: &Overflow) -> f64 {
         0 => t!("drawing-overflow", hidden),
         _ => t!("drawing-overflow-failing", hidden, failing),
     };
-    (width_of(&label, T12.bold()) + 16.0).ceil()
+    (width_of(&label, T12.bold()) + BUTTON_MARGINS).ceil()
 }
 
 /// Draws a "+N more" button below `y` for each count that isn't 0, each after its label. They share
 /// one row. Returns the bottom y.
 pub fn more_row(scene: &mut Scene, area: Area, y: f64, counts: &[(&str, Overflow)]) -> f64 {
     let shown = counts.iter().filter(|(_, count)| count.hidden > 0);
-    let (each, mut x) = (area.w / shown.clone().count().max(1) as f64, area.x);
+    let each = area.w / shown.clone().count().max(1) as f64;
+
+    let mut x = area.x;
     for (label, count) in shown {
         let label_w = label_w(label);
         let w = (each - label_w - GAP).min(more_w(count));
         if !label.is_empty() {
-            scene.painter().text(x, y + 20.0, *label, T12.quiet());
+            scene.painter().text(x, y + LABEL_BASELINE, *label, T12.quiet());
         }
-        scene.more([x + label_w, y + 4.0, w, MORE_H - 4.0], count.clone());
+        scene.more([x + label_w, y + GAP_ABOVE, w, MORE_H - GAP_ABOVE], count.clone());
         x += label_w + w + GAP;
     }
     if x > area.x { y + MORE_H } else { y }
@@ -109,17 +121,15 @@ pub fn more_row(scene: &mut Scene, area: Area, y: f64, counts: &[(&str, Overflow
 
 /// Like [`more_row`], with the kinds as labels and in as many rows as they need.
 pub fn more_rows(scene: &mut Scene, all: Vec<Overflow>, [left, right]: [f64; 2], y: f64) -> f64 {
-    let (mut x, mut bottom) = (right, y);
+    // Starting at the right end makes the first count open a row.
+    let mut x = right;
+    let mut bottom = y;
     for count in all.into_iter().filter(|count| count.hidden > 0) {
-        let label = match count.listing.kind.as_str() {
-            "PersistentVolumeClaim" => "PVCs".to_owned(),
-            "Ingress" => "Ingresses".to_owned(),
-            kind if kind.ends_with("Policy") => format!("{}ies", kind.trim_end_matches('y')),
-            kind => format!("{kind}s"),
-        };
+        let label = plural(&count.listing.kind);
         let w = label_w(&label) + more_w(&count);
         if x + w > right {
-            (x, bottom) = (left, bottom + MORE_H);
+            x = left;
+            bottom += MORE_H;
         }
 
         let rest = Area { x, y: bottom - MORE_H, w: right - x + GAP, h: MORE_H };
@@ -129,6 +139,15 @@ pub fn more_rows(scene: &mut Scene, all: Vec<Overflow>, [left, right]: [f64; 2],
     bottom
 }
 
+fn plural(kind: &str) -> String {
+    match kind {
+        "PersistentVolumeClaim" => "PVCs".to_owned(),
+        "Ingress" => "Ingresses".to_owned(),
+        kind if kind.ends_with("Policy") => format!("{}ies", kind.trim_end_matches('y')),
+        kind => format!("{kind}s"),
+    }
+}
+
 fn label_w(label: &str) -> f64 {
-    if label.is_empty() { 0.0 } else { width_of(label, T12) + 6.0 }
+    if label.is_empty() { 0.0 } else { width_of(label, T12) + LABEL_GAP }
 }

@@ -15,7 +15,7 @@ use super::severity;
 use crate::area::{Area, Point, count_fitting};
 use crate::board::Board;
 use crate::scene::Scene;
-use crate::shapes::{PillStyle, pill_width};
+use crate::shapes::{DOT_SIZE, PillStyle, STATUS_PILL_H, pill_width};
 pub use whole_names::{PillDemand, Pills};
 
 /// A range of pill heights.
@@ -28,18 +28,31 @@ struct Level {
     named_w_max: f64,
 }
 
-/// The levels of detail, largest first. The last has neither a status line nor a knob.
-const LEVELS: [Level; 3] = [
-    Level { h_min: 48.0, h_max: 76.0, gap: 10.0, w_min: 192.0, named_w_max: 280.0 },
-    Level { h_min: 36.0, h_max: 46.0, gap: 6.0, w_min: 140.0, named_w_max: 220.0 },
-    Level { h_min: 24.0, h_max: 30.0, gap: 5.0, w_min: 96.0, named_w_max: 116.0 },
-];
+const LARGE: Level =
+    Level { h_min: 48.0, h_max: 76.0, gap: 10.0, w_min: 192.0, named_w_max: 280.0 };
+const LOW: Level =
+    Level { h_min: STATUS_PILL_H, h_max: 46.0, gap: 6.0, w_min: 140.0, named_w_max: 220.0 };
+/// These pills have neither a status line nor a knob.
+const NAME_ONLY: Level =
+    Level { h_min: 24.0, h_max: 30.0, gap: 5.0, w_min: 96.0, named_w_max: 116.0 };
+
 const PILL_W_MAX: f64 = 300.0;
 /// The ratio of width to height at which a pill looks best.
 const PILL_ASPECT: f64 = 3.3;
+/// A narrow pill gets lower rather than have a smaller ratio.
+const PILL_ASPECT_MIN: f64 = 2.8;
+const PILL_W_STEP: f64 = 16.0;
+/// What one empty cell per Pod costs a grid, in pixels of pill height.
+const EMPTY_CELLS_COST: f64 = 12.0;
 /// The distances between dots, largest first.
-const DOT_PITCHES: [f64; 4] = [32.0, 26.0, 21.0, 17.0];
+const DOT_PITCHES: [f64; 4] = [32.0, 26.0, DOT_PITCH_USUAL, DOT_PITCH_MIN];
+/// Dots don't get closer than this only so that more Pods have names.
+const DOT_PITCH_USUAL: f64 = 21.0;
+const DOT_PITCH_MIN: f64 = 17.0;
+/// The size of a dot, as a share of the distance between two.
+const DOT_SHARE: f64 = 0.72;
 const BUTTON_H: f64 = 24.0;
+const BUTTON_GAP: f64 = 2.0;
 
 /// The Pods to draw in one area.
 #[derive(Clone, Default)]
@@ -83,7 +96,8 @@ struct Cells {
 
 impl Cells {
     fn at(self, position: usize) -> Area {
-        let (column, row) = (position % self.columns, position / self.columns);
+        let column = position % self.columns;
+        let row = position / self.columns;
         self.first.moved(column as f64 * self.pitch.0, row as f64 * self.pitch.1)
     }
 }
@@ -107,11 +121,11 @@ impl<'a> PodGrid<'a> {
     /// Positions the Pods in an area that is at least 24 pixels high.
     pub fn place(mut self, area: Area) -> Placement<'a> {
         // Deleted Pods and free positions give way before any Pod loses its status line.
-        let spacious = self.cells(area, &LEVELS[..2]);
+        let spacious = self.cells(area, &[LARGE, LOW]);
         let cells = spacious.or_else(|| {
             self.slots.retain(|slot| slot.is_some_and(|pod| pod.model != Model::DeletedPod));
             self.reserve = 0;
-            self.cells(area, &LEVELS)
+            self.cells(area, &[LARGE, LOW, NAME_ONLY])
         });
         let Some(cells) = cells else { return self.fold(area) };
 
@@ -145,7 +159,7 @@ impl<'a> PodGrid<'a> {
     fn pill_w_min(&self, level: &Level, area: Area) -> f64 {
         let widths = self.slots.iter().flatten().map(|pod| pill_width(pod, level.h_min));
         // Steps keep the grid from changing with the letters of each random suffix.
-        let named_w = (widths.fold(0.0, f64::max) / 16.0).ceil() * 16.0;
+        let named_w = (widths.fold(0.0, f64::max) / PILL_W_STEP).ceil() * PILL_W_STEP;
         named_w.clamp(level.w_min, level.named_w_max).min(area.w)
     }
 
@@ -160,7 +174,9 @@ impl<'a> PodGrid<'a> {
         let share = |length: f64, parts: usize| (length + level.gap) / parts as f64 - level.gap;
         let w = (share(area.w, columns) - self.beside_w).min(PILL_W_MAX);
         let h_max = level.h_max.min(self.pill_h_max.unwrap_or(f64::MAX));
-        let h = (share(area.h, rows) - self.below_h).min(h_max).min((w / 2.8).max(level.h_min));
+        let h = (share(area.h, rows) - self.below_h)
+            .min(h_max)
+            .min((w / PILL_ASPECT_MIN).max(level.h_min));
         if h < level.h_min {
             return None;
         }
@@ -173,11 +189,11 @@ impl<'a> PodGrid<'a> {
 
     /// Gives pills to as many Pods as leave space for the others' dots, and counts what is left.
     fn fold(mut self, area: Area) -> Placement<'a> {
-        if area.h < BUTTON_H + DOT_PITCHES[3] + 2.0 && self.below_h == 0.0 {
-            return self.squeeze_into_row(area, LEVELS[2].w_min);
+        if area.h < BUTTON_H + DOT_PITCH_MIN + BUTTON_GAP && self.below_h == 0.0 {
+            return self.squeeze_into_row(area, NAME_ONLY.w_min);
         }
 
-        let level = &LEVELS[1];
+        let level = &LOW;
         let columns = count_fitting(area.w, self.pill_w_min(level, area), level.gap).max(1);
         let pitch = ((area.w + level.gap) / columns as f64, level.h_min + self.below_h + level.gap);
         let first = Area { w: pitch.0 - level.gap, h: level.h_min, ..area };
@@ -191,19 +207,20 @@ impl<'a> PodGrid<'a> {
 
         let unnamed = self.slots.len() - named;
         let fitting = DOT_PITCHES.into_iter().find(|pitch| capacity(dots_area, *pitch) >= unnamed);
+
         let mut placement = Placement::default();
-        let dot_pitch = match fitting.filter(|_| self.unsent.hidden == 0) {
-            Some(pitch) => pitch,
-            None => {
+        let dot_pitch = match fitting {
+            Some(pitch) if self.unsent.hidden == 0 => pitch,
+            _ => {
                 let button;
-                (button, dots_area) = dots_area.split_bottom(BUTTON_H, 2.0);
-                let positions = named + capacity(dots_area, DOT_PITCHES[3]);
+                (button, dots_area) = dots_area.split_bottom(BUTTON_H, BUTTON_GAP);
+                let positions = named + capacity(dots_area, DOT_PITCH_MIN);
                 for pod in cut(&mut self.slots, positions, &priority) {
                     hide(&mut self.unsent, pod);
                 }
                 let button = button.centered(more_w(&self.unsent), BUTTON_H);
                 placement.more = Some((button, self.unsent));
-                DOT_PITCHES[3]
+                DOT_PITCH_MIN
             }
         };
 
@@ -212,12 +229,12 @@ impl<'a> PodGrid<'a> {
         let (pills, dots) = pods.split_at(named);
         placement.pills = pills.iter().enumerate().map(|(at, pod)| (*pod, cells.at(at))).collect();
         placement.dots = dot_positions(dots, dots_area, dot_pitch);
-        placement.dot_size = (dot_pitch * 0.72).max(14.0);
+        placement.dot_size = (dot_pitch * DOT_SHARE).max(DOT_SIZE);
         placement
     }
 
-    /// Returns the most rows of pills that leave space for all dots, but no fewer than the Pods with
-    /// a problem need.
+    /// Returns the most rows of pills that leave space for all dots, but no fewer than the Pods
+    /// with a problem need.
     fn named_rows(&self, area: Area, cells: Cells) -> usize {
         let rows_max = (((area.h - BUTTON_H) / cells.pitch.1) as usize)
             .min(self.slots.len().div_ceil(cells.columns));
@@ -225,7 +242,7 @@ impl<'a> PodGrid<'a> {
         let rows_min = problems.div_ceil(cells.columns).min(rows_max);
 
         let holds_all = |rows: &usize| {
-            let pitch = DOT_PITCHES[2];
+            let pitch = DOT_PITCH_USUAL;
             let dot_rows = ((area.h - *rows as f64 * cells.pitch.1) / pitch) as usize;
             rows * cells.columns + dot_rows * (area.w / pitch) as usize >= self.slots.len()
         };
@@ -236,7 +253,7 @@ impl<'a> PodGrid<'a> {
 /// Rates a grid by the size of its pills, and prefers full rows.
 fn score(cells: Cells, count: usize) -> f64 {
     let unused = count.next_multiple_of(cells.columns) - count;
-    cells.first.h.min(cells.first.w / PILL_ASPECT) - 12.0 * unused as f64 / count as f64
+    cells.first.h.min(cells.first.w / PILL_ASPECT) - EMPTY_CELLS_COST * unused as f64 / count as f64
 }
 
 /// Arranges dots in rows of equal length, centered in an area.
@@ -246,7 +263,7 @@ fn dot_positions<'a>(pods: &[&'a Rc<Item>], area: Area, pitch: f64) -> Vec<(&'a 
     let all = area.centered(columns as f64 * pitch, rows as f64 * pitch);
     let cells = Cells { first: Area { w: pitch, h: pitch, ..all }, columns, pitch: (pitch, pitch) };
 
-    let center = |cell: Area| (cell.center_x(), cell.center_y());
+    let center = |cell: Area| cell.center();
     pods.iter().enumerate().map(|(at, pod)| (*pod, center(cells.at(at)))).collect()
 }
 

@@ -24,15 +24,28 @@ const GAP: f64 = 6.0;
 const TITLE_H: f64 = 28.0;
 const ROW_H_MIN: f64 = 34.0;
 const ROW_H_MAX: f64 = 96.0;
+const CELL_H_MAX: f64 = 48.0;
 /// The minimum and maximum width of a namespace's column.
 const COLUMN_W_MIN: f64 = 58.0;
 const COLUMN_W_MAX: f64 = 130.0;
 /// The share of the width that the bindings take at least.
 const BINDINGS_SHARE: f64 = 0.41;
+/// The same in a wide pane with at most this many columns.
+const WIDE_BINDINGS_SHARE: f64 = 0.5;
+const FEW_COLUMNS: usize = 6;
 /// From this width of a binding, its role is beside its subject, and from the second its name too.
 const ROLE_BESIDE_FROM_W: f64 = 330.0;
 const NAME_FROM_W: f64 = 430.0;
 const KNOB_RADIUS: f64 = 12.0;
+/// From this width, a column has a larger title.
+const LARGE_TITLE_FROM_W: f64 = 76.0;
+/// From this width, a binding's subject and role can share a line, beside its icon and its knob.
+const ONE_LINE_FROM_W: f64 = 200.0;
+const ICON_AND_KNOB_W: f64 = 56.0;
+/// The width of a binding apart from its subject, arrow and role.
+const CHAIN_FRAME_W: f64 = 46.0;
+/// From this width, a denial has its cross beside its knob.
+const CROSS_BESIDE_FROM_W: f64 = 62.0;
 
 /// The columns of the table.
 struct Columns<'a> {
@@ -46,10 +59,11 @@ struct Columns<'a> {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let mut items = board.items();
-    let Some(subject) = items.find(|it| matches!(it.model, Model::AccessTable(_))) else {
+    let Some(subject) = items.find(|item| matches!(item.model, Model::AccessTable(_))) else {
         return scene;
     };
-    let (table, area) = (model!(subject, AccessTable), Area::of(board, size));
+    let table = model!(subject, AccessTable);
+    let area = Area::of(board, size);
 
     let card = header(subject, &table).draw(&mut scene, board, area);
     let body = area.below(card.bottom() + 10.0);
@@ -110,6 +124,7 @@ fn fit_rows<'a>(
     let is_denied = |row: &Item| table.denied.as_ref().is_some_and(|(key, _)| *key == row.key);
     let priority = |row: &Item| severity(row) + u8::from(is_denied(row));
 
+    // The buttons take height from the rows, which can hide more rows and need more buttons.
     let mut buttons_h = 0.0;
     loop {
         let area =
@@ -137,7 +152,11 @@ fn binding_kind(row: &Item) -> &'static str {
 impl<'a> Columns<'a> {
     fn of(names: &[&'a str], body: Area) -> Columns<'a> {
         let count = names.len() + 1;
-        let share = if body.is_wide() && count <= 6 { 0.5 } else { 1.0 - BINDINGS_SHARE };
+        let share = if body.is_wide() && count <= FEW_COLUMNS {
+            1.0 - WIDE_BINDINGS_SHARE
+        } else {
+            1.0 - BINDINGS_SHARE
+        };
         let (all, bindings) =
             body.split_right((body.w * share).min(count as f64 * COLUMN_W_MAX), GAP + 2.0);
 
@@ -151,7 +170,7 @@ impl<'a> Columns<'a> {
 
     fn draw(&self, painter: &mut Painter, table: &AccessTable) {
         let title = |painter: &mut Painter, area: Area, text: &str, style: TextStyle| {
-            let size = if area.w >= 76.0 { T14 } else { T12 };
+            let size = if area.w >= LARGE_TITLE_FROM_W { T14 } else { T12 };
             let at = (area.center_x(), area.y + TITLE_H / 2.0 + 1.0);
             painter.name(at, area.w - 6.0, text, style.sized(size).centered());
         };
@@ -159,12 +178,8 @@ impl<'a> Columns<'a> {
         for (name, area) in &self.namespaces {
             let is_denied = table.denied.as_ref().is_some_and(|(_, denied)| denied == name);
             painter.region(*area, Look::Normal);
-            title(
-                painter,
-                *area,
-                name,
-                if is_denied { T13.bold().ink(Ink::Failed) } else { T13.bold() },
-            );
+            let ink = if is_denied { Ink::Failed } else { Ink::Normal };
+            title(painter, *area, name, T13.bold().ink(ink));
         }
         painter.rounded(self.cluster, REGION_RADIUS, "divider");
         title(painter, self.cluster, t!("rbac-label-cluster"), T13.quiet());
@@ -189,7 +204,7 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
         let inner = area.inset(9.0);
         if area.w >= ROLE_BESIDE_FROM_W {
             let (knob, inner) = inner.split_right(2.0 * KNOB_RADIUS, 4.0);
-            painter.knob((knob.center_x(), knob.center_y()), KNOB_RADIUS, handle);
+            painter.knob(knob.center(), KNOB_RADIUS, handle);
             return draw_chain(painter, row, &grant, subject, inner);
         }
 
@@ -197,12 +212,15 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
         painter.shows(area, &subject_path(row));
         painter.shows(area, "roleRef");
         let both = format!("{} → {}", grant.subject, grant.role);
-        let has_both = area.w >= 200.0 && width_of(&both, T13.bold()) + 56.0 <= inner.w;
+        let has_both =
+            area.w >= ONE_LINE_FROM_W && width_of(&both, T13.bold()) + ICON_AND_KNOB_W <= inner.w;
         let name = if has_both { &both } else { &grant.subject };
-        let caption = match () {
-            () if severity(row) > 0 => &grant.verbs,
-            () if has_both => &row.label,
-            () => &grant.role,
+        let caption = if severity(row) > 0 {
+            &grant.verbs
+        } else if has_both {
+            &row.label
+        } else {
+            &grant.role
         };
         painter.card_contents(inner, Card { name, captions: &[caption], look, handle, ..subject });
     });
@@ -211,11 +229,12 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
 /// Draws the subject on the left and the role on the right, with the binding as an arrow.
 fn draw_chain(painter: &mut Painter, row: &Item, grant: &Grant, subject: Card<'_>, area: Area) {
     let look = Look::of_problem(row.state.mark);
-    let arrow_weight = if area.w + 46.0 >= NAME_FROM_W { 1.0 } else { 0.25 };
+    let arrow_weight = if area.w + CHAIN_FRAME_W >= NAME_FROM_W { 1.0 } else { 0.25 };
     let parts = area.columns(&[1.1, arrow_weight, 1.25], 6.0);
     painter.card_contents(parts[0], Card { captions: &[&grant.subject_kind], ..subject });
 
-    let (arrow, y) = (parts[1], area.center_y());
+    let arrow = parts[1];
+    let y = area.center_y();
     let at = (arrow.center_x() - 4.0, y - 6.0);
     let has_name = painter.label_if_fits(at, arrow.w - 8.0, &row.label, T12.quiet().centered());
     let y = if has_name { y + 7.0 } else { y };
@@ -244,7 +263,7 @@ fn draw_access(
 ) {
     let grant = model!(row, Grant);
     let cell = |column: Area| {
-        Area { x: column.x, w: column.w, ..line }.inset(4.0).centered(column.w, 48.0)
+        Area { x: column.x, w: column.w, ..line }.inset(4.0).centered(column.w, CELL_H_MAX)
     };
     let role = match grant.role_kind.as_str() {
         "Role" => format!("role/{}/{}", row.namespace, grant.role),
@@ -252,26 +271,26 @@ fn draw_access(
     };
     draw_level(painter, &role, grant.cluster_access, cell(columns.cluster), "");
 
+    // A ClusterRoleBinding applies in every namespace.
     if row.namespace.is_empty() {
         let all = columns.namespaces.iter().map(|(_, column)| *column).reduce(Area::union);
-        return all.map_or((), |all| {
-            draw_level(painter, &role, grant.access, cell(all), &grant.resources)
-        });
+        if let Some(all) = all {
+            draw_level(painter, &role, grant.access, cell(all), &grant.resources);
+        }
+        return;
     }
 
     for (name, column) in &columns.namespaces {
         let add = row.handle_on(HandleKind::AddBinding, name);
         let area = cell(*column);
+        let is_denied =
+            table.denied.as_ref().is_some_and(|(key, denied)| *key == row.key && denied == name);
         if row.namespace == *name {
             draw_level(painter, &role, grant.access, area, &grant.resources);
-        } else if table
-            .denied
-            .as_ref()
-            .is_some_and(|(key, denied)| *key == row.key && denied == name)
-        {
+        } else if is_denied {
             draw_denial(painter, area, add);
         } else {
-            painter.knob((area.center_x(), area.center_y()), KNOB_RADIUS, add);
+            painter.knob(area.center(), KNOB_RADIUS, add);
         }
     }
 }
@@ -290,7 +309,7 @@ fn draw_level(
 
     let level = t!("rbac-label-access", level = access.name());
     let may = t!("rbac-label-may");
-    let (x, y) = (area.center_x(), area.center_y());
+    let (x, y) = area.center();
     let width = area.w - 6.0;
 
     // Without "may", the box would look like a button that deletes.
@@ -308,9 +327,9 @@ fn draw_level(
 fn draw_denial(painter: &mut Painter, area: Area, add: Option<&Handle>) {
     painter.inner_box(area, Look::Failed);
 
-    let (x, y) = (area.center_x(), area.center_y());
+    let (x, y) = area.center();
     match add {
-        Some(_) if area.w >= 62.0 => {
+        Some(_) if area.w >= CROSS_BESIDE_FROM_W => {
             painter.failure((x - 16.0, y));
             painter.knob((x + 14.0, y), KNOB_RADIUS, add);
         }

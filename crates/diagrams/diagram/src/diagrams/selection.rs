@@ -28,6 +28,13 @@ pub use wires::{Source, draw_wire, wire_look};
 
 /// The number of Pods whose names are worth enlarging the diagram less.
 const NAMES_MAX: usize = 24;
+/// The heights from which an empty region and a caption have larger text.
+const LARGE_EMPTY_TEXT_FROM_H: f64 = 100.0;
+const LARGE_CAPTION_FROM_H: f64 = 28.0;
+/// From this height, a pill has a larger status.
+const LARGE_PILL_H: f64 = 68.0;
+/// The least width of a pill apart from its text.
+const PILL_FRAME_W_MIN: f64 = 68.0;
 
 /// The Pods of a diagram, and how to present them.
 pub struct Selected<'a> {
@@ -58,16 +65,14 @@ impl<'a> Selected<'a> {
         }
         let is_empty = self.matching().slots.iter().all(Option::is_none);
 
-        scene
-            .painter()
-            .region(plan.matching.area, if is_empty { Look::Absent } else { Look::Selected });
+        let region = plan.matching.area;
+        scene.painter().region(region, if is_empty { Look::Absent } else { Look::Selected });
         if is_empty {
-            let style =
-                if plan.matching.area.h >= 100.0 { T15.bold().quiet() } else { T13.bold().quiet() };
+            let size = if region.h >= LARGE_EMPTY_TEXT_FROM_H { T15 } else { T13 };
             scene.painter().paragraph(
-                plan.matching.area.padded(14.0, 10.0),
+                region.padded(14.0, 10.0),
                 self.empty_text,
-                style,
+                size.bold().quiet(),
             );
         } else {
             let captions: Vec<&str> = self.captions.iter().map(String::as_str).collect();
@@ -91,11 +96,13 @@ impl<'a> Selected<'a> {
 
         draw_caption(scene, row, &[&self.others_caption], Ink::Quiet);
         wires::draw(scene, self, plan, source);
-        groups().for_each(|group| self.draw_group(scene, group));
+        for group in groups() {
+            self.draw_group(scene, group);
+        }
     }
 
-    /// Returns the Pods that matched until the selector changed to one that matches none. Nothing has
-    /// happened to them, so in the Labels diagram they keep their places.
+    /// Returns the Pods that matched until the selector changed to one that matches none. Nothing
+    /// has happened to them, so in the Labels diagram they keep their places.
     fn deselected(&self) -> Slots<'a> {
         if self.details_endpoints
             || self.board.children(Some(&self.subject.key), Kind::Pod).next().is_some()
@@ -114,8 +121,9 @@ impl<'a> Selected<'a> {
         let mut grid = PodGrid::of_children(self.board, self.subject, self.selector);
         grid.slots.extend(self.deselected());
         let endpoints = slots(self.board, Some(&self.subject.key), &[Kind::Endpoint]);
-        grid.slots
-            .extend(endpoints.into_iter().filter(|end| end.is_some_and(|it| it.edges.is_empty())));
+        grid.slots.extend(
+            endpoints.into_iter().filter(|end| end.is_some_and(|end| end.edges.is_empty())),
+        );
 
         // Two Pods stay in place while a third starts or stops.
         if self.details_endpoints && grid.slots.len() == 2 {
@@ -176,9 +184,10 @@ impl<'a> Selected<'a> {
     fn detail(&self, pod: &Item, pill: Area, chips: ChipStyle) -> String {
         let backend = model!(pod, Backend);
         let frame_w = pill_width(pod, pill.h) - width_of(&pod.label, T15.bold());
-        let style = if pill.h >= 68.0 { T14 } else { T12 };
-        let choose =
-            |texts: &[&str]| first_fitting(texts, pill.w - frame_w.max(68.0), style).to_owned();
+        let style = if pill.h >= LARGE_PILL_H { T14 } else { T12 };
+        let choose = |texts: &[&str]| {
+            first_fitting(texts, pill.w - frame_w.max(PILL_FRAME_W_MIN), style).to_owned()
+        };
 
         if backend.is_closed {
             return choose(&[t!("service-label-refused"), t!("service-label-refused-short")]);
@@ -220,8 +229,10 @@ impl<'a> Selected<'a> {
             return backend.address.clone();
         }
 
-        // The IP address distinguishes a Pod from its replacement, so it stays when the port is dropped.
-        let (address, count) = (backend.address.as_str(), backend.requests);
+        // The IP address distinguishes a Pod from its replacement, so it stays when the port is
+        // dropped.
+        let address = backend.address.as_str();
+        let count = backend.requests;
         let ip = address.rsplit_once(':').map_or(address, |(ip, _)| ip);
         let requests = t!("service-label-requests", count);
         choose(&[
@@ -235,8 +246,8 @@ impl<'a> Selected<'a> {
 
 /// Draws the first caption that fits, centered.
 fn draw_caption(scene: &mut Scene, area: Area, captions: &[&str], color: Ink) {
-    let sizes = if area.h >= 28.0 { [T18, T14, T12] } else { [T14, T13, T12] };
-    let at = (area.center_x(), area.center_y());
+    let sizes = if area.h >= LARGE_CAPTION_FROM_H { [T18, T14, T12] } else { [T14, T13, T12] };
+    let at = area.center();
 
     for caption in captions {
         for size in sizes {

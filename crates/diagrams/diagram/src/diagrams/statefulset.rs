@@ -1,5 +1,5 @@
-//! Lays out the StatefulSet diagram: the StatefulSet above a column for each ordinal. If the columns
-//! don't fit, it shows only the Pods and counts the PVCs.
+//! Lays out the StatefulSet diagram: the StatefulSet above a column for each ordinal. If the
+//! columns don't fit, it shows only the Pods and counts the PVCs.
 
 mod column;
 
@@ -12,7 +12,7 @@ use protocol::{HandleKind, Item, Kind, Model};
 
 use super::area::{children, model};
 use super::fitting::TileSpec;
-use super::header::{Field, Header};
+use super::header::{ARROW_X, Field, Header, LONG_ARROW_FROM_H};
 use super::overflow::{MORE_H, left_out, listing, more_row, unsent};
 use super::pods::PodGrid;
 use crate::area::Area;
@@ -32,6 +32,20 @@ const REPLACED_WEIGHT: f64 = 1.85;
 /// The distance between columns from which their Pods have knobs.
 const KNOB_PITCH: f64 = 152.0;
 const BODY_H_MIN: f64 = 56.0;
+/// The length of the arrows to the Pods, with and without space to spare.
+const LONG_ARROW_H: f64 = 30.0;
+const ARROW_H: f64 = 22.0;
+/// The preferred ratio of a column's width to its height.
+const COLUMN_ASPECT: f64 = 0.8;
+/// The least width and height of a roomy column, and its width per PVC.
+const ROOMY_SIZE: f64 = 150.0;
+const ROOMY_CLAIM_W: f64 = 110.0;
+/// The least size of any column with a PV.
+const TIGHT_W: f64 = 100.0;
+const TIGHT_H: f64 = 112.0;
+/// The heights of the Pod and of each PVC in a column that only lists its PVCs.
+const LISTED_POD_H: f64 = 46.0;
+const CLAIM_PITCH: f64 = 28.0;
 
 /// The Pods and PVCs of one ordinal.
 #[derive(Clone, Default)]
@@ -58,10 +72,12 @@ struct Plan {
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
     let Some(set) = children(board, None, Kind::StatefulSet).next() else { return scene };
-    let (model, area) = (model!(set, StatefulSet), Area::of(board, size));
+    let model = model!(set, StatefulSet);
+    let area = Area::of(board, size);
 
     let card = header(set, &model).draw(&mut scene, board, area);
-    let arrow_h = if area.bottom() - card.bottom() >= 250.0 { 30.0 } else { 22.0 };
+    let arrow_h =
+        if area.bottom() - card.bottom() >= LONG_ARROW_FROM_H { LONG_ARROW_H } else { ARROW_H };
     let body = area.below(card.bottom() + arrow_h).at_least(BODY_H_MIN);
 
     let ordinals = ordinals(board, set, &model);
@@ -72,8 +88,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
 
     let is_partial = children(board, Some(&set.key), Kind::More).next().is_some();
-    let Some(plan) = plan(&ordinals, model.templates, body).filter(|_| !is_partial) else {
-        let x = body.x + 30.0;
+    let plan = if is_partial { None } else { plan(&ordinals, model.templates, body) };
+    let Some(plan) = plan else {
+        let x = body.x + ARROW_X;
         scene.painter().arrow(&[(x, card.bottom()), (x, body.y)], Look::Normal);
         draw_pods_only(&mut scene, board, set, &ordinals, body);
         return area.finish(scene, board, body.bottom());
@@ -85,7 +102,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         scene.folding = Folding::Dots;
     }
     for (ordinal, area) in ordinals.iter().zip(plan.areas) {
-        let (detail, shows_replaced) = (plan.detail, plan.shows_replaced);
+        let detail = plan.detail;
+        let shows_replaced = plan.shows_replaced;
         let column = Column { board, set, model: &model, ordinal, detail, shows_replaced };
         let pill = column.draw(&mut scene, area);
 
@@ -131,7 +149,8 @@ fn ordinals<'a>(board: &'a Board, set: &Item, model: &StatefulSet) -> Vec<Ordina
     for pod in pods().filter(|pod| !is_outline(pod)) {
         let ordinal = all.entry(pod.rank).or_default();
         let is_deleted = pod.model == Model::DeletedPod;
-        if is_deleted { &mut ordinal.deleted_pod } else { &mut ordinal.pod }.get_or_insert(pod);
+        let place = if is_deleted { &mut ordinal.deleted_pod } else { &mut ordinal.pod };
+        place.get_or_insert(pod);
     }
     for claim in children(board, Some(&set.key), Kind::Claim).filter(|claim| !is_outline(claim)) {
         all.entry(claim.rank).or_default().claims.push(claim);
@@ -147,38 +166,47 @@ fn ordinals<'a>(board: &'a Board, set: &Item, model: &StatefulSet) -> Vec<Ordina
     }
 
     let complete = |(&number, ordinal): (&i64, &Ordinal<'a>)| {
-        let replacement = model.replacements.iter().find(|it| i64::from(it.ordinal) == number);
+        let replacement =
+            model.replacements.iter().find(|other| i64::from(other.ordinal) == number);
         let is_desired = (0..i64::from(desired(set, model))).contains(&(number - first));
-        Ordinal { number, is_desired, kept: replacement.map(|it| it.kept), ..ordinal.clone() }
+        Ordinal {
+            number,
+            is_desired,
+            kept: replacement.map(|replacement| replacement.kept),
+            ..ordinal.clone()
+        }
     };
     all.iter().map(complete).collect()
 }
 
 /// Returns the most detailed arrangement that fits.
 fn plan(ordinals: &[Ordinal<'_>], templates: u32, body: Area) -> Option<Plan> {
+    // The least sizes of a column. PVCs with their PVs are side by side, and otherwise in a list.
     let claims = f64::from(templates.max(1));
-    let roomy = (Detail::Volumes, ((110.0 * claims).max(150.0), 150.0));
-    let tight = (Detail::Volumes, (100.0 * claims, 112.0));
-    let stacked = (Detail::Claims, (100.0, 46.0 + 28.0 * f64::from(templates)));
+    let roomy = Size { w: (ROOMY_CLAIM_W * claims).max(ROOMY_SIZE), h: ROOMY_SIZE };
+    let tight = Size { w: TIGHT_W * claims, h: TIGHT_H };
+    let listed = Size { w: TIGHT_W, h: LISTED_POD_H + CLAIM_PITCH * f64::from(templates) };
 
     let weight = |ordinal: &Ordinal<'_>| if ordinal.kept.is_some() { REPLACED_WEIGHT } else { 1.0 };
     let weights: Vec<f64> = ordinals.iter().map(weight).collect();
     if weights.contains(&REPLACED_WEIGHT)
-        && let Some(areas) = pack(&weights, body, roomy.1).or_else(|| pack(&weights, body, tight.1))
+        && let Some(areas) = pack(&weights, body, roomy).or_else(|| pack(&weights, body, tight))
     {
         return Some(Plan { areas, detail: Detail::Volumes, shows_replaced: true });
     }
 
-    [roomy, tight, stacked].into_iter().find_map(|(detail, least)| {
-        let spec = TileSpec { least, aspect: 0.8, gap: GAP, always: 0 };
+    let attempts = [(Detail::Volumes, roomy), (Detail::Volumes, tight), (Detail::Claims, listed)];
+    attempts.into_iter().find_map(|(detail, least)| {
+        let spec =
+            TileSpec { least: (least.w, least.h), aspect: COLUMN_ASPECT, gap: GAP, always: 0 };
         let areas = spec.areas(ordinals.len(), body, (f64::MAX, f64::MAX))?;
         Some(Plan { areas, detail, shows_replaced: false })
     })
 }
 
 /// Fills rows with columns of different weights. `least` is the minimum size of a weight of 1.
-fn pack(weights: &[f64], body: Area, least: (f64, f64)) -> Option<Vec<Area>> {
-    let capacity = (body.w + GAP) / (least.0 + GAP);
+fn pack(weights: &[f64], body: Area, least: Size) -> Option<Vec<Area>> {
+    let capacity = (body.w + GAP) / (least.w + GAP);
     let mut rows: Vec<Vec<f64>> = Vec::new();
     for weight in weights {
         match rows.last_mut().filter(|row| row.iter().sum::<f64>() + weight <= capacity) {
@@ -188,7 +216,7 @@ fn pack(weights: &[f64], body: Area, least: (f64, f64)) -> Option<Vec<Area>> {
     }
 
     let row_areas = body.rows(&vec![1.0; rows.len()], GAP);
-    let fits = capacity >= REPLACED_WEIGHT && row_areas[0].h >= least.1;
+    let fits = capacity >= REPLACED_WEIGHT && row_areas[0].h >= least.h;
     let columns = row_areas.iter().zip(&rows).flat_map(|(area, row)| area.columns(row, GAP));
     fits.then(|| columns.collect())
 }
@@ -201,9 +229,13 @@ fn draw_order(
     between: Area,
     pill: Area,
 ) {
+    const CAPTION_GAP: f64 = 9.0;
+    const CENTERED_FROM_W: f64 = 120.0;
+    const LEFT_ARROW_X: f64 = 20.0;
+
     let position = ordinal.number - i64::from(model.first) + 1;
-    let is_outdated = ordinal.pod.map(|pod| model!(pod, Replica).is_outdated);
-    let (caption, look): (String, _) = match is_outdated.filter(|_| model.updated.is_some()) {
+    let is_outdated = model.updated.and(ordinal.pod).map(|pod| model!(pod, Replica).is_outdated);
+    let (caption, look): (String, _) = match is_outdated {
         _ if ordinal.pod.is_some_and(|pod| is_outline(pod)) => return,
         _ if !ordinal.is_desired => (t!("statefulset-label-stopping").into(), Look::Normal),
         Some(true) => (t!("statefulset-label-outdated").into(), Look::Normal),
@@ -213,9 +245,10 @@ fn draw_order(
     };
 
     // In a narrow column, the arrow moves left to make space for its caption.
-    let caption_w = width_of(&caption, T12.bold()) + 9.0;
-    let fits_beside = pill.w >= 120.0 && pill.center_x() + caption_w <= between.right() + GAP;
-    let x = if fits_beside { pill.center_x() } else { pill.x + 20.0 };
+    let caption_w = width_of(&caption, T12.bold()) + CAPTION_GAP;
+    let fits_beside =
+        pill.w >= CENTERED_FROM_W && pill.center_x() + caption_w <= between.right() + GAP;
+    let x = if fits_beside { pill.center_x() } else { pill.x + LEFT_ARROW_X };
     let arrow_look = match ordinal.pod {
         None => Look::Absent,
         Some(_) if ordinal.kept.is_some() => Look::Active,
@@ -225,7 +258,7 @@ fn draw_order(
     painter.arrow(&[(x, between.y), (x, pill.y)], arrow_look);
 
     let style = T12.bold().ink(look.ink());
-    let at = (x + 9.0, between.center_y());
+    let at = (x + CAPTION_GAP, between.center_y());
     painter.label_if_fits(at, between.right() + GAP - at.0, &caption, style);
 }
 
@@ -246,8 +279,14 @@ fn draw_pods_only(
     more_row(scene, body, region.bottom(), &[("PVCs", claims)]);
 
     let mut grid = PodGrid::of_children(board, set, &model.selector);
-    grid.slots = ordinals.iter().filter(|it| it.pod.is_some()).map(|it| it.pod).collect();
+    grid.slots = ordinals
+        .iter()
+        .filter(|ordinal| ordinal.pod.is_some())
+        .map(|ordinal| ordinal.pod)
+        .collect();
     let existing = grid.slots.len() + grid.unsent.hidden as usize;
     grid.missing = (desired(set, &model) as usize).saturating_sub(existing);
-    grid.draw(scene, region.padded(10.0, ((region.h - 24.0) / 2.0).min(10.0)));
+    // The padding gives way to one row of the lowest pills.
+    let padding_y = ((region.h - 24.0) / 2.0).min(GAP);
+    grid.draw(scene, region.padded(GAP, padding_y));
 }

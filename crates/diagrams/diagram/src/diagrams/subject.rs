@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Handle, Item};
 
+use super::containers::CHEVRON_W;
 use crate::area::Area;
 use crate::board::Board;
 use crate::marks::glyph_of;
@@ -11,10 +12,8 @@ use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{Heading, Look, PANEL_RADIUS};
 use crate::style::{T12, T13, T15, TextStyle};
-use crate::text::width_of;
+use crate::text::{fitting_style, width_of};
 
-/// The width of the chevron that opens the choice of subjects.
-pub const CHEVRON_W: f64 = 22.0;
 const DELETE_RADIUS: f64 = 13.0;
 
 /// The card of a diagram's subject, for layouts in which it isn't a header across the top.
@@ -59,8 +58,7 @@ impl SubjectCard<'_> {
             painter.panel(card, self.look);
             name = painter.heading(text, heading);
             if has_choices {
-                let (x, y) = (name.right() + 4.0, name.center_y() - 7.0);
-                painter.glyph_as("h-choose", x, y, (16.0, 16.0), "line-icon quiet");
+                painter.chevron_after(name, 4.0);
             }
 
             let center = (knob.right() - DELETE_RADIUS, knob.center_y());
@@ -78,33 +76,37 @@ impl SubjectCard<'_> {
 pub fn client_card(scene: &mut Scene, client: &Rc<Item>, area: Area, caption: &str) {
     /// The width of an icon beside the name, with the padding.
     const ICON_W: f64 = 52.0;
+    /// The heights from which a card has its icon above its name: by choice, and if it's too
+    /// narrow.
+    const STACKED_FROM_H: f64 = 64.0;
+    const STACKED_ICON_FROM_H: f64 = 48.0;
+    const STACKED_H_MAX: f64 = 60.0;
+    const NAME_H: f64 = 18.0;
+    const ICON_MAX: f64 = 32.0;
+
     let heading = Heading { glyph: "k-client", caption, name: &client.label };
-    let is_stacked = (area.h >= 64.0 && caption.is_empty())
+    let is_stacked = (area.h >= STACKED_FROM_H && caption.is_empty())
         || area.w < ICON_W + width_of(&client.label, T13.bold());
 
     scene.cover([area.x, area.y, area.w, area.h]);
     scene.object(client, area, PANEL_RADIUS, &mut |painter, card| {
         painter.panel(card, Look::Normal);
         if !is_stacked {
-            let inner = card.inset(10.0).centered(card.w, if card.h >= 54.0 { 40.0 } else { 34.0 });
+            let heading_h = if card.h >= 54.0 { 40.0 } else { 34.0 };
+            let inner = card.inset(10.0).centered(card.w, heading_h);
             painter.heading(inner.centered(heading.width(inner.h), inner.h), heading);
             return;
         }
 
-        let has_icon = card.h >= 48.0;
-        let inner =
-            card.centered(card.w - 8.0, if has_icon { (card.h - 12.0).min(60.0) } else { 18.0 });
-        let (name, icon) = inner.split_bottom(18.0, 2.0);
+        let has_icon = card.h >= STACKED_ICON_FROM_H;
+        let inner_h = if has_icon { (card.h - 12.0).min(STACKED_H_MAX) } else { NAME_H };
+        let (name, icon) = card.centered(card.w - 8.0, inner_h).split_bottom(NAME_H, 2.0);
         if has_icon {
-            painter.icon((icon.center_x(), icon.center_y()), icon.h.min(32.0), heading.glyph);
+            painter.icon(icon.center(), icon.h.min(ICON_MAX), heading.glyph);
         }
 
-        let style = if width_of(heading.name, T15.bold()) <= name.w {
-            T15.bold().centered()
-        } else {
-            T12.bold().centered()
-        };
-        painter.name((name.center_x(), name.center_y()), name.w, heading.name, style);
+        let style = fitting_style(heading.name, name.w, &[T15.bold(), T12.bold()]);
+        painter.name(name.center(), name.w, heading.name, style.centered());
     });
 }
 

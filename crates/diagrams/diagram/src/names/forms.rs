@@ -80,6 +80,7 @@ impl<'a> Parts<'a> {
         length_max: usize,
     ) -> impl Iterator<Item = Form<'_>> {
         let stem = self.stem;
+        // A form keeps the core, and starts and ends between words.
         let breaks = || stem.match_indices(SEPARATORS).map(|(at, _)| at);
         let mut starts = vec![0];
         starts.extend(breaks().map(|at| at + 1).filter(|start| *start <= core.start));
@@ -99,6 +100,7 @@ impl<'a> Parts<'a> {
             words.extend(short.filter_map(|start| excerpt(stem, *start..end)));
         }
 
+        // Then come the forms that cut a word: at the end, and at last in the middle.
         let lengths = move || (LETTERS_MIN..length_max.min(stem.len())).rev();
         let cut_at_end = starts.into_iter().rev().flat_map(move |start| {
             lengths().filter_map(move |len| excerpt(stem, start..start + len))
@@ -167,7 +169,8 @@ fn is_suffix(word: &str) -> bool {
 }
 
 fn is_hash(word: &str) -> bool {
-    word.len() >= HASH_LEN_MIN && (is_random(word) || word.bytes().all(|it| it.is_ascii_hexdigit()))
+    word.len() >= HASH_LEN_MIN
+        && (is_random(word) || word.bytes().all(|byte| byte.is_ascii_hexdigit()))
 }
 
 /// Returns whether a word has only the characters of `rand.String` in Kubernetes' apimachinery.

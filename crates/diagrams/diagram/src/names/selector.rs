@@ -1,14 +1,15 @@
 //! Shortens a label selector so that it can't be read as another one.
 
 use crate::style::TextStyle;
-use crate::text::{begin, width_of};
+use crate::text::{ROUNDING, begin, width_of};
 
 /// Returns as many whole pairs of a selector as fit a width, and counts the rest: `app=web +2`.
 ///
-/// If not even the first pair fits, it loses the prefix of its key, then the rest of its key, then the
-/// first words of its value, which an application's labels tend to share, and only then its end.
+/// If not even the first pair fits, it loses the prefix of its key, then the rest of its key, then
+/// the first words of its value, which an application's labels tend to share, and only then its
+/// end.
 pub fn fit_selector(selector: &str, width: f64, style: TextStyle) -> String {
-    let width = width + 0.01;
+    let width = width + ROUNDING;
     let ends = pair_ends(selector);
     let rest = |shown: usize| match ends.len() - shown {
         0 => String::new(),

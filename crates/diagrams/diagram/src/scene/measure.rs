@@ -75,7 +75,8 @@ impl Scene {
         let figures: Vec<_> =
             self.figures().map(|figure| (name(figure.key()), figure.area())).collect();
         let knobs = self.knobs().into_iter();
-        let knobs: Vec<_> = knobs.map(|it| (it.knob.handle.label.clone(), it.knob.area)).collect();
+        let knobs: Vec<_> =
+            knobs.map(|placed| (placed.knob.handle.label.clone(), placed.knob.area)).collect();
         let texts = self.texts();
 
         let mut found = Vec::new();

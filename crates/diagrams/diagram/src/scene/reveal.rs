@@ -1,5 +1,5 @@
-//! Plays a decision in order: each part of the drawing belongs to a step, and lights up at its turn.
-//! Only the lines and results of a decision are pale until then. An object never is.
+//! Plays a decision in order: each part of the drawing belongs to a step, and lights up at its
+//! turn. Only the lines and results of a decision are pale until then. An object never is.
 //!
 //! The steps are only CSS classes, so a still image and reduced motion show the finished drawing.
 
@@ -60,14 +60,17 @@ impl Painter {
         mark_shapes(&mut self.shapes[first..], step, REACHED);
     }
 
-    /// Draws a dot that travels along a line during the step that it's drawn in, and is otherwise hidden.
+    /// Draws a dot that travels along a line during the step that it's drawn in, and is otherwise
+    /// hidden.
     pub fn traveler(&mut self, points: &[Point], class: &str) {
         self.line(points, format!("traveler {class}"));
     }
 }
 
 fn mark_shapes(shapes: &mut [Shape], step: usize, effect: &str) {
-    shapes.iter_mut().filter_map(Shape::class_mut).for_each(|class| mark(class, step, effect));
+    for class in shapes.iter_mut().filter_map(Shape::class_mut) {
+        mark(class, step, effect);
+    }
 }
 
 /// Returns whether these classes are those of a line or a result of a step after `step`.

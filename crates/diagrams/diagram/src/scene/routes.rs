@@ -6,13 +6,29 @@ use base::BTreeMap;
 use protocol::{Kind, Pulse, Tone};
 
 use super::{Figure, Scene};
+use crate::area::Point;
 use crate::style::{Ink, T12};
 use crate::text::width_of;
 
+/// The radius of a pulse's dot, and the least distance between two dots or two labels.
+const DOT_RADIUS: f64 = 5.0;
+const PITCH_MIN: f64 = 26.0;
+/// The height of a write's label, the space beside its text, and the space that it keeps free.
+const LABEL_H: f64 = 22.0;
+const LABEL_PADDING: f64 = 8.0;
+const LABEL_CLEARANCE: f64 = 12.0;
+
+/// The label of a write, beside the line that it travels along.
+struct WriteMarker<'a> {
+    word: &'a str,
+    center: Point,
+    line_x: f64,
+}
+
 impl Scene {
     /// Returns the polyline through a path of items, following registered routes where they exist.
-    pub fn route(&self, path: &[String]) -> Vec<(f64, f64)> {
-        let mut points: Vec<(f64, f64)> = Vec::new();
+    pub fn route(&self, path: &[String]) -> Vec<Point> {
+        let mut points: Vec<Point> = Vec::new();
         for pair in path.windows(2) {
             let (Some(a), Some(b)) = (self.figure(&pair[0]), self.figure(&pair[1])) else {
                 continue;
@@ -41,7 +57,7 @@ impl Scene {
 
         let mut scene = self.clone();
         let mut legs: BTreeMap<&[String], usize> = BTreeMap::new();
-        let mut dots: Vec<(f64, f64)> = Vec::new();
+        let mut dots: Vec<Point> = Vec::new();
         let write_markers = self.write_markers(pulses);
 
         let visible =
@@ -71,7 +87,7 @@ impl Scene {
             *taken += 1;
 
             // Skip a dot that would overlap another on a shared route.
-            if dots.iter().any(|dot| (dot.0 - x).hypot(dot.1 - y) < 26.0) {
+            if dots.iter().any(|dot| (dot.0 - x).hypot(dot.1 - y) < PITCH_MIN) {
                 continue;
             }
             dots.push((x, y));
@@ -81,13 +97,20 @@ impl Scene {
                 Tone::Request => "dot tone-request",
                 Tone::Failed => "dot tone-failed",
             };
-            scene.painter.circle(x, y, 5.0, class);
+            scene.painter.circle(x, y, DOT_RADIUS, class);
         }
 
-        for (x, y, word, line) in write_markers {
-            let half = width_of(word, T12.bold()) / 2.0 + 8.0;
-            scene.painter.across(line, x, y, "lit");
-            scene.painter.rect(x - half, y - 11.0, 2.0 * half, 22.0, 4.0, "write-label");
+        for WriteMarker { word, center: (x, y), line_x } in write_markers {
+            let half = width_of(word, T12.bold()) / 2.0 + LABEL_PADDING;
+            scene.painter.across(line_x, x, y, "lit");
+            scene.painter.rect(
+                x - half,
+                y - LABEL_H / 2.0,
+                2.0 * half,
+                LABEL_H,
+                4.0,
+                "write-label",
+            );
             scene.painter.text(x, y + 4.5, word, T12.bold().centered().ink(Ink::OnWrite));
         }
         scene.flush();
@@ -99,14 +122,15 @@ impl Scene {
     pub fn beside(&self, line: f64, half: f64) -> f64 {
         const AWAY: f64 = 6.0;
         let right = line + AWAY + half;
-        if right + half + 12.0 <= self.w { right } else { line - AWAY - half }
+        if right + half + LABEL_CLEARANCE <= self.w { right } else { line - AWAY - half }
     }
 
     /// Returns the point at a fraction of the visible part of a route.
-    fn visible_point(&self, way: &[(f64, f64)], share: f64) -> Option<(f64, f64)> {
+    fn visible_point(&self, way: &[Point], share: f64) -> Option<Point> {
         const STEPS: usize = 100;
         /// The clearance that a pulse needs around its center.
         const HALF: f64 = 10.0;
+
         let hidden = |(x, y): (f64, f64)| {
             self.covers
                 .iter()
@@ -116,25 +140,28 @@ impl Scene {
             return along(way, share).filter(|point| !self.is_covered(*point));
         }
         let points = (0..=STEPS).filter_map(|step| along(way, step as f64 / STEPS as f64));
-        let seen: Vec<(f64, f64)> = points.filter(|point| !hidden(*point)).collect();
+        let seen: Vec<Point> = points.filter(|point| !hidden(*point)).collect();
         seen.get((seen.len() as f64 * share) as usize).copied()
     }
 
-    /// Returns the non-overlapping write markers as center x, y, label and the x of their line.
-    /// Each is placed on the first segment of its path, and duplicate labels are skipped.
-    fn write_markers<'a>(&self, pulses: &'a [Pulse]) -> Vec<(f64, f64, &'a str, f64)> {
-        let mut found: Vec<(f64, f64, &str, f64)> = Vec::new();
+    /// Returns the write markers that don't overlap. Each is placed on the first segment of its
+    /// path, and duplicate labels are skipped.
+    fn write_markers<'a>(&self, pulses: &'a [Pulse]) -> Vec<WriteMarker<'a>> {
+        let half_w = |word: &str| width_of(word, T12.bold()) / 2.0 + LABEL_CLEARANCE;
+
+        let mut found: Vec<WriteMarker<'a>> = Vec::new();
         for pulse in pulses.iter().filter(|pulse| !pulse.word.is_empty()) {
-            let Some((line, y)) = along(&self.route(&pulse.path[..2]), 0.5) else { continue };
-            let half = |word: &str| width_of(word, T12.bold()) / 2.0 + 12.0;
-            let half_w = half(&pulse.word);
-            let x = self.beside(line, half_w);
-            let covers = |(other_x, other_y, word, _): &(f64, f64, &str, f64)| {
-                *word == pulse.word
-                    || (x - other_x).abs() < half_w + half(word) && (y - other_y).abs() < 26.0
+            let Some((line_x, y)) = along(&self.route(&pulse.path[..2]), 0.5) else { continue };
+            let word = pulse.word.as_str();
+            let x = self.beside(line_x, half_w(word));
+
+            let collides = |other: &WriteMarker<'_>| {
+                let (other_x, other_y) = other.center;
+                (x - other_x).abs() < half_w(word) + half_w(other.word)
+                    && (y - other_y).abs() < PITCH_MIN
             };
-            if !found.iter().any(covers) {
-                found.push((x, y, &pulse.word, line));
+            if !found.iter().any(|other| other.word == word || collides(other)) {
+                found.push(WriteMarker { word, center: (x, y), line_x });
             }
         }
         found
@@ -153,14 +180,14 @@ impl Scene {
         node(a) && holds(a, b) || node(b) && holds(b, a)
     }
 
-    fn between(&self, a: &Figure, b: &Figure) -> Vec<(f64, f64)> {
-        let is = |figure: &Figure, end: &str| figure.key() == Some(end);
+    fn between(&self, a: &Figure, b: &Figure) -> Vec<Point> {
+        let is_exactly = |figure: &Figure, end: &str| figure.key() == Some(end);
         let within = |figure: &Figure, end: &str| {
             let parent = figure.item.as_ref().and_then(|item| item.parent.as_deref());
-            is(figure, end) || parent == Some(end)
+            is_exactly(figure, end) || parent == Some(end)
         };
         // Prefer a route between the items themselves over one between their parents.
-        self.ways_of(a, b, is).or_else(|| self.ways_of(a, b, within)).unwrap_or_default()
+        self.ways_of(a, b, is_exactly).or_else(|| self.ways_of(a, b, within)).unwrap_or_default()
     }
 
     /// Returns the points of the first route that connects two figures, ordered from `a` to `b`.
@@ -168,32 +195,37 @@ impl Scene {
         &self,
         a: &Figure,
         b: &Figure,
-        is: impl Fn(&Figure, &str) -> bool,
-    ) -> Option<Vec<(f64, f64)>> {
-        self.ways.iter().find_map(|way| match () {
-            () if is(a, &way.from) && is(b, &way.to) => Some(way.points.clone()),
-            () if is(a, &way.to) && is(b, &way.from) => {
+        is_end: impl Fn(&Figure, &str) -> bool,
+    ) -> Option<Vec<Point>> {
+        self.ways.iter().find_map(|way| {
+            if is_end(a, &way.from) && is_end(b, &way.to) {
+                Some(way.points.clone())
+            } else if is_end(a, &way.to) && is_end(b, &way.from) {
                 Some(way.points.iter().rev().copied().collect())
+            } else {
+                None
             }
-            () => None,
         })
     }
 }
 
 /// Returns the point at a fraction of a polyline's length, or `None` if it has fewer than two
 /// points.
-pub fn along(way: &[(f64, f64)], share: f64) -> Option<(f64, f64)> {
-    let length = |pair: &[(f64, f64)]| (pair[0].0 - pair[1].0).hypot(pair[0].1 - pair[1].1);
+pub fn along(way: &[Point], share: f64) -> Option<Point> {
+    let length = |pair: &[Point]| (pair[0].0 - pair[1].0).hypot(pair[0].1 - pair[1].1);
+
     let mut left = share * way.windows(2).map(length).sum::<f64>();
     for pair in way.windows(2) {
         let leg = length(pair);
         if left <= leg && leg > 0.0 {
-            let (t, (ax, ay), (bx, by)) = (left / leg, pair[0], pair[1]);
+            let t = left / leg;
+            let (ax, ay) = pair[0];
+            let (bx, by) = pair[1];
             return Some((ax + (bx - ax) * t, ay + (by - ay) * t));
         }
         left -= leg;
     }
-    way.last().copied().filter(|_| way.len() > 1)
+    if way.len() > 1 { way.last().copied() } else { None }
 }
 
 #[cfg(test)]

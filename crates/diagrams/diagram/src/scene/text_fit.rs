@@ -5,33 +5,82 @@ use std::rc::Rc;
 use super::{Part, Scene};
 use crate::painter::Shape;
 
+/// Text may overflow or overlap by this much, because its width is an estimate.
+const TOLERANCE: f64 = 1.0;
+/// The space between a shortened text and the border to its neighbor.
+const MARGIN: f64 = 3.0;
+
+/// The edges of a text.
+#[derive(Clone, Copy)]
+struct Bounds {
+    left: f64,
+    top: f64,
+    right: f64,
+    bottom: f64,
+}
+
+impl Bounds {
+    /// Returns the edges of a shape that is a text.
+    fn of(shape: &Shape) -> Option<Bounds> {
+        let [left, top, right, bottom] = shape.text_box()?;
+        Some(Bounds { left, top, right, bottom })
+    }
+
+    fn moved(self, x: f64, y: f64) -> Bounds {
+        Bounds {
+            left: self.left + x,
+            top: self.top + y,
+            right: self.right + x,
+            bottom: self.bottom + y,
+        }
+    }
+
+    fn overflows(self, width: f64) -> bool {
+        self.left < -TOLERANCE || self.right > width + TOLERANCE
+    }
+
+    fn crosses(self, other: Bounds) -> bool {
+        self.right > other.left + TOLERANCE
+            && other.right > self.left + TOLERANCE
+            && self.bottom > other.top + TOLERANCE
+            && other.bottom > self.top + TOLERANCE
+    }
+}
+
+/// A text with its indexes in a scene, and its edges in the scene's coordinates.
+struct PlacedText {
+    part: usize,
+    shape: usize,
+    bounds: Bounds,
+}
+
 impl Scene {
     /// Shortens text that overflows its item or the scene, or overlaps other text. Layouts reserve
     /// space for typical names, and this handles arbitrary ones.
     pub(super) fn shorten(&mut self) {
-        let mut texts: Vec<(usize, usize, [f64; 4])> = Vec::new();
-        for at in 0..self.parts.len() {
-            let (x, y, w, shapes) = self.place(at);
-            for (i, shapes) in shapes.iter_mut().enumerate() {
-                let Some(seen) = shapes.text_box() else { continue };
-                let [l, t, r, b] = if seen[0] < -1.0 || seen[2] > w + 1.0 {
-                    shapes.shorten(0.0, w);
-                    shapes.text_box().unwrap_or(seen)
-                } else {
-                    seen
-                };
-                if r > l {
-                    texts.push((at, i, [l + x, t + y, r + x, b + y]));
+        let mut texts = Vec::new();
+        for part in 0..self.parts.len() {
+            let (x, y, w, shapes) = self.place(part);
+            for (index, shape) in shapes.iter_mut().enumerate() {
+                let Some(mut bounds) = Bounds::of(shape) else { continue };
+                if bounds.overflows(w) {
+                    shape.shorten(0.0, w);
+                    bounds = Bounds::of(shape).unwrap_or(bounds);
+                }
+                if bounds.right > bounds.left {
+                    texts.push(PlacedText { part, shape: index, bounds: bounds.moved(x, y) });
                 }
             }
         }
+
         for i in 0..texts.len() {
             for j in i + 1..texts.len() {
-                if cross(&texts[i].2, &texts[j].2) {
-                    let (a, b) = if texts[i].2[0] <= texts[j].2[0] { (i, j) } else { (j, i) };
-                    let border = self.border(&texts[a], &texts[b]);
-                    self.keep(&mut texts[a], f64::MIN, border - 3.0);
-                    self.keep(&mut texts[b], border + 3.0, f64::MAX);
+                if texts[i].bounds.crosses(texts[j].bounds) {
+                    let (left, right) =
+                        if texts[i].bounds.left <= texts[j].bounds.left { (i, j) } else { (j, i) };
+                    let border = self.border(&texts[left], &texts[right]);
+                    self.keep_between(&mut texts[left], f64::MIN, border - MARGIN);
+                    self.keep_between(&mut texts[right], border + MARGIN, f64::MAX);
                 }
             }
         }
@@ -50,36 +99,40 @@ impl Scene {
 
     /// Returns the x coordinate that separates two overlapping texts. The shorter text stays intact
     /// if it can.
-    fn border(&mut self, a: &(usize, usize, [f64; 4]), b: &(usize, usize, [f64; 4])) -> f64 {
-        let anchor = |scene: &mut Scene, text: &(usize, usize, [f64; 4])| {
-            let (x, _, _, shapes) = scene.place(text.0);
-            shapes[text.1].anchor() + x
-        };
-        let (from, to) = (anchor(self, a), anchor(self, b));
-        let middle = (from + to) / 2.0;
-        match () {
-            () if a.2[2] <= middle => a.2[2] + 3.0,
-            () if b.2[0] >= middle => b.2[0] - 3.0,
-            () => middle,
+    fn border(&mut self, left: &PlacedText, right: &PlacedText) -> f64 {
+        let middle = (self.anchor_of(left) + self.anchor_of(right)) / 2.0;
+        if left.bounds.right <= middle {
+            left.bounds.right + MARGIN
+        } else if right.bounds.left >= middle {
+            right.bounds.left - MARGIN
+        } else {
+            middle
         }
     }
 
+    fn anchor_of(&mut self, text: &PlacedText) -> f64 {
+        let (x, _, _, shapes) = self.place(text.part);
+        shapes[text.shape].anchor() + x
+    }
+
     /// Shortens a text to fit between `left` and `right`.
-    fn keep(&mut self, text: &mut (usize, usize, [f64; 4]), left: f64, right: f64) {
-        if text.2[0] >= left && text.2[2] <= right {
+    fn keep_between(&mut self, text: &mut PlacedText, left: f64, right: f64) {
+        if text.bounds.left >= left && text.bounds.right <= right {
             return;
         }
-        let (x, y, _, shapes) = self.place(text.0);
-        shapes[text.1].shorten(left - x, right - x);
-        if let Some([l, t, r, b]) = shapes[text.1].text_box() {
-            text.2 = [l + x, t + y, r + x, b + y];
+
+        let (x, y, _, shapes) = self.place(text.part);
+        let shape = &mut shapes[text.shape];
+        shape.shorten(left - x, right - x);
+        if let Some(bounds) = Bounds::of(shape) {
+            text.bounds = bounds.moved(x, y);
         }
     }
 
     /// Returns the layout errors: text that overlaps, or overflows its item or the scene. Tests
     /// assert that there are none.
     pub fn faults(&self) -> Vec<String> {
-        let mut texts: Vec<([f64; 4], String)> = Vec::new();
+        let mut texts: Vec<(Bounds, String)> = Vec::new();
         let mut faults = Vec::new();
 
         for part in &self.parts {
@@ -88,39 +141,35 @@ impl Scene {
                 Part::Figure(figure) => (figure.x, figure.y, figure.w, figure.shapes.as_slice()),
             };
             for shape in shapes {
-                let (Some([left, top, right, bottom]), Shape::Text { runs, .. }) =
-                    (shape.text_box(), shape)
-                else {
+                let (Some(bounds), Shape::Text { runs, .. }) = (Bounds::of(shape), shape) else {
                     continue;
                 };
 
                 let words: String = runs.iter().map(|run| run.text.as_str()).collect();
                 if !words.trim().is_empty() {
-                    if left < -1.0 || right > w + 1.0 {
+                    if bounds.overflows(w) {
                         faults.push(format!("{words:?} is wider than its place"));
                     }
-                    texts.push(([left + x, top + y, right + x, bottom + y], words));
+                    texts.push((bounds.moved(x, y), words));
                 }
             }
         }
 
-        for (i, (a, words)) in texts.iter().enumerate() {
-            if a[0] < -1.0 || a[1] < -1.0 || a[2] > self.w + 1.0 || a[3] > self.h + 1.0 {
+        for (index, (bounds, words)) in texts.iter().enumerate() {
+            if bounds.overflows(self.w)
+                || bounds.top < -TOLERANCE
+                || bounds.bottom > self.h + TOLERANCE
+            {
                 faults.push(format!("{words:?} leaves the drawing"));
             }
-            for (b, others) in &texts[i + 1..] {
-                if cross(a, b) {
+            for (other_bounds, others) in &texts[index + 1..] {
+                if bounds.crosses(*other_bounds) {
                     faults.push(format!("{words:?} and {others:?} cross"));
                 }
             }
         }
         faults
     }
-}
-
-/// Returns whether two boxes overlap by more than a pixel.
-fn cross(a: &[f64; 4], b: &[f64; 4]) -> bool {
-    a[2] > b[0] + 1.0 && b[2] > a[0] + 1.0 && a[3] > b[1] + 1.0 && b[3] > a[1] + 1.0
 }
 
 #[cfg(test)]

@@ -10,6 +10,16 @@ use crate::style::{Ink, T12, T13};
 pub const PANEL_RADIUS: f64 = 11.0;
 /// The corner radius of a region.
 pub const REGION_RADIUS: f64 = 14.0;
+/// The corner radius of a box inside a Pod or a panel.
+pub const INNER_RADIUS: f64 = 9.0;
+const SHADOW_OFFSET: f64 = 2.0;
+/// Half the height of a cylinder's lid, as a share of its shorter side, and its limits.
+const LID_SHARE: f64 = 0.12;
+const LID_MIN: f64 = 5.0;
+const LID_MAX: f64 = 24.0;
+/// From this height, a placeholder has a larger caption.
+const LARGE_PLACEHOLDER_H: f64 = 50.0;
+const PLACEHOLDER_MARGINS: f64 = 16.0;
 
 /// The emphasis of a box, a wire or a bar.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -83,7 +93,7 @@ impl Painter {
     /// Draws a white box with a shadow and any corner radius.
     pub fn raised(&mut self, area: Area, radius: f64, look: Look) {
         if !matches!(look, Look::Absent | Look::Lost) {
-            self.rounded(area.moved(0.0, 2.0), radius, "shade");
+            self.rounded(area.moved(0.0, SHADOW_OFFSET), radius, "shade");
         }
         self.rounded(area, radius, &format!("shape-panel {}", look.class()));
     }
@@ -101,7 +111,8 @@ impl Painter {
         let (base, _) = area.padded(0.5, 0.5).split_bottom(base_h, 0.0);
         let radius = REGION_RADIUS - 0.5;
         let corner = format!("a{radius} {radius} 0 0 0 {radius}");
-        let (side, across) = (n(base.h - radius), n(base.w - 2.0 * radius));
+        let side = n(base.h - radius);
+        let across = n(base.w - 2.0 * radius);
         let (x, y) = (n(base.x), n(base.y));
         self.path(
             format!("M{x} {y}v{side}{corner} {radius}h{across}{corner} -{radius}v-{side}z"),
@@ -111,14 +122,16 @@ impl Painter {
 
     /// Draws a box inside a Pod or a panel: a container, a file or a variable.
     pub fn inner_box(&mut self, area: Area, look: Look) {
-        self.rounded(area, 9.0, &format!("shape-inner {}", look.class()));
+        self.rounded(area, INNER_RADIUS, &format!("shape-inner {}", look.class()));
     }
 
     /// Draws a volume as a cylinder. Returns the area of its side, for text.
     pub fn cylinder(&mut self, area: Area, look: Look) -> Area {
-        let lid = (area.h * 0.12).min(area.w * 0.12).clamp(5.0, 24.0);
-        let (left, right) = (n(area.x), n(area.right()));
-        let (top, low) = (n(area.y + lid), n(area.bottom() - lid));
+        let lid = (area.h * LID_SHARE).min(area.w * LID_SHARE).clamp(LID_MIN, LID_MAX);
+        let left = n(area.x);
+        let right = n(area.right());
+        let top = n(area.y + lid);
+        let low = n(area.bottom() - lid);
         let arc = format!("A{} {} 0 0", n(area.w / 2.0), n(lid));
 
         let class = format!("shape-cylinder {}", look.class());
@@ -134,8 +147,12 @@ impl Painter {
     pub fn placeholder(&mut self, area: Area, caption: &str) {
         self.rounded(area, area.h / 2.0, "shape-panel is-absent");
 
-        let style = if area.h >= 50.0 { T13.quiet().centered() } else { T12.quiet().centered() };
-        self.label_if_fits((area.center_x(), area.center_y()), area.w - 16.0, caption, style);
+        let style = if area.h >= LARGE_PLACEHOLDER_H {
+            T13.quiet().centered()
+        } else {
+            T12.quiet().centered()
+        };
+        self.label_if_fits(area.center(), area.w - PLACEHOLDER_MARGINS, caption, style);
     }
 
     /// Draws a row of `total` segments, of which the first `filled` are green. Many segments merge

@@ -9,6 +9,11 @@ use crate::painter::Painter;
 use crate::style::{T12, T13, T15, T18, TextStyle};
 use crate::text::width_of;
 
+/// From this height, the name can have the largest size.
+const LARGE_FROM_H: f64 = 44.0;
+/// The least width at which a problem's caption is cut instead of left out.
+const CUT_CAPTION_W_MIN: f64 = 60.0;
+
 /// What a small box says about its object.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Card<'a> {
@@ -32,8 +37,9 @@ const GAP: f64 = 7.0;
 impl Card<'_> {
     /// Returns the style of the name and the size of the icon: the largest at which the name fits.
     fn size(&self, area: Area) -> (TextStyle, f64) {
+        // Without an icon, the negative size cancels the gap after it.
         let icon = |size: f64| if self.glyph.is_empty() { -GAP } else { size };
-        let sizes = [(44.0, T18.bold(), 26.0), (TWO_LINES_H, T15.bold(), 20.0)];
+        let sizes = [(LARGE_FROM_H, T18.bold(), 26.0), (TWO_LINES_H, T15.bold(), 20.0)];
         let fitting = sizes.into_iter().find(|(height, style, size)| {
             *height <= area.h && icon(*size) + GAP + width_of(self.name, *style) <= area.w
         });
@@ -63,7 +69,8 @@ impl Painter {
         let caption_w = if has_two_lines { text.w } else { text.w - name_w - GAP };
         let is_problem = matches!(card.look, Look::Failed | Look::Warning);
         let fitting = card.captions.iter().find(|caption| width_of(caption, T12) <= caption_w);
-        let caption = fitting.or(card.captions.last().filter(|_| is_problem && caption_w >= 60.0));
+        let may_cut = is_problem && caption_w >= CUT_CAPTION_W_MIN;
+        let caption = fitting.or(if may_cut { card.captions.last() } else { None });
         let caption_style = T12.ink(card.look.ink());
 
         let y = area.center_y();

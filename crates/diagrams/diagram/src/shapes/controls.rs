@@ -22,9 +22,19 @@ pub const ASKED: &str = "asked";
 
 /// The width that a knob takes at the end of a control.
 const KNOB_W: f64 = CONTROL_H;
+/// The gap between a control's text and its knob.
+const KNOB_GAP: f64 = 2.0;
 /// The space around a control's text.
 const PADDING: f64 = 11.0;
 const RADIUS: f64 = 8.0;
+const SMALL_RADIUS: f64 = RADIUS - 1.0;
+/// The space before a small button's label, and around its knob.
+const SMALL_PADDING: f64 = 9.0;
+const SMALL_KNOB_MARGIN: f64 = 3.0;
+/// The width that a stepper keeps for its number, so that it doesn't resize with each step.
+const VALUE_W_MIN: f64 = 26.0;
+/// The thickness of a slider's track.
+const TRACK_H: f64 = 5.0;
 
 const VALUE: TextStyle = T18.bold().centered();
 const CHIP: TextStyle = T14.mono();
@@ -109,10 +119,10 @@ impl<'a> Control<'a> {
     /// Returns the width that shows the whole value.
     pub fn width(&self) -> f64 {
         let knob_w =
-            |handle: &Option<&Handle>| if handle.is_some() { KNOB_W + 2.0 } else { PADDING };
+            |handle: &Option<&Handle>| if handle.is_some() { KNOB_W + KNOB_GAP } else { PADDING };
         match self {
             Control::Stepper { value, down, up } => {
-                knob_w(down) + width_of(value, VALUE).max(26.0) + 6.0 + knob_w(up)
+                knob_w(down) + width_of(value, VALUE).max(VALUE_W_MIN) + 6.0 + knob_w(up)
             }
             Control::Chip { text, handle, .. } => {
                 PADDING + width_of(text, CHIP) + knob_w(handle) + 2.0
@@ -161,14 +171,14 @@ impl Painter {
             Control::Stepper { value, down, up } => {
                 self.rounded(area, RADIUS, "control");
                 self.knob(left_knob(area), KNOB_RADIUS, *down);
-                self.label((area.center_x(), area.center_y()), area.w, value, VALUE);
+                self.label(area.center(), area.w, value, VALUE);
                 self.knob(right_knob(area), KNOB_RADIUS, *up);
             }
             Control::Chip { text, fill, handle } => self.chip_control(area, text, *fill, *handle),
             Control::Switch { is_on, handle } => self.switch(area, *is_on, *handle),
             Control::Button { label, handle: Some(handle) } => self.button(area, label, handle),
             Control::Button { handle: None, .. } => {}
-            Control::Caption(text) => self.label((area.x, area.center_y()), area.w, text, CAPTION),
+            Control::Caption(text) => self.label(area.left_center(), area.w, text, CAPTION),
         }
     }
 
@@ -176,23 +186,28 @@ impl Painter {
         let (body_class, text_style) = fill.classes();
         self.rounded(area, RADIUS, body_class);
 
-        let text_w = area.w - PADDING - if handle.is_some() { KNOB_W + 2.0 } else { PADDING };
+        let text_w = area.w - PADDING - if handle.is_some() { KNOB_W + KNOB_GAP } else { PADDING };
         let font = if width_of(text, CHIP) <= text_w { CHIP } else { T12.mono() };
         self.name((area.x + PADDING, area.center_y()), text_w, text, text_style.sized(font).mono());
 
-        self.chip_knob(area, text, handle.map(|it| knob(right_knob(area), KNOB_RADIUS, it)));
+        self.chip_knob(
+            area,
+            text,
+            handle.map(|handle| knob(right_knob(area), KNOB_RADIUS, handle)),
+        );
     }
 
-    /// Draws a slider across an area, with a knob as high as the area. Draws nothing without a handle.
+    /// Draws a slider across an area, with a knob as high as the area. Draws nothing without a
+    /// handle.
     pub fn slider(&mut self, area: Area, handle: Option<&Handle>) {
         let Some(handle @ Handle { effect: Effect::Slide { notches, at }, .. }) = handle else {
             return;
         };
         let radius = area.h / 2.0;
-        let track = area.inset(radius).centered(area.w, 5.0);
+        let track = area.inset(radius).centered(area.w, TRACK_H);
         let filled_w = track.w * *at as f64 / (notches.len().max(2) - 1) as f64;
-        self.rounded(track, 2.5, "slider-track");
-        self.rounded(Area { w: filled_w, ..track }, 2.5, "control solid");
+        self.rounded(track, TRACK_H / 2.0, "slider-track");
+        self.rounded(Area { w: filled_w, ..track }, TRACK_H / 2.0, "control solid");
 
         let center = (track.x + filled_w, area.center_y());
         let knob = Knob { body: Some(area), ..knob(center, radius, handle) };
@@ -214,16 +229,17 @@ impl Painter {
         self.shapes.push(Shape::Knob(Box::new(knob)));
     }
 
-    /// Draws a button that fills an area lower than a control. If its label doesn't fit, only its knob
-    /// is drawn. Draws nothing without a handle.
+    /// Draws a button that fills an area lower than a control. If its label doesn't fit, only its
+    /// knob is drawn. Draws nothing without a handle.
     pub fn small_button(&mut self, area: Area, label: &str, handle: Option<&Handle>) {
         let Some(handle) = handle else { return };
         let (knob_area, rest) = area.split_right(area.h, 0.0);
-        let mut knob = knob((knob_area.center_x(), area.center_y()), area.h / 2.0 - 3.0, handle);
+        let mut knob =
+            knob((knob_area.center_x(), area.center_y()), area.h / 2.0 - SMALL_KNOB_MARGIN, handle);
 
         if small_button_width(label, area.h) <= area.w + 0.01 {
-            self.rounded(area, RADIUS - 1.0, "control");
-            self.label((area.x + 9.0, area.center_y()), rest.w, label, SMALL_BUTTON);
+            self.rounded(area, SMALL_RADIUS, "control");
+            self.label((area.x + SMALL_PADDING, area.center_y()), rest.w, label, SMALL_BUTTON);
             knob.body = Some(area);
         }
         self.shapes.push(Shape::Knob(Box::new(knob)));
@@ -233,14 +249,18 @@ impl Painter {
     pub fn small_chip(&mut self, area: Area, text: &str, fill: ChipFill, handle: Option<&Handle>) {
         const PADDING: f64 = 7.0;
         let (body_class, text_style) = fill.classes();
-        self.rounded(area, RADIUS - 1.0, body_class);
+        self.rounded(area, SMALL_RADIUS, body_class);
 
         let (knob_area, rest) = area.split_right(handle.map_or(PADDING, |_| area.h), 0.0);
         let style = text_style.sized(T12).mono();
         self.name((area.x + PADDING, area.center_y()), rest.w - PADDING, text, style);
 
         let center = (knob_area.center_x(), area.center_y());
-        self.chip_knob(area, text, handle.map(|handle| knob(center, area.h / 2.0 - 3.0, handle)));
+        self.chip_knob(
+            area,
+            text,
+            handle.map(|handle| knob(center, area.h / 2.0 - SMALL_KNOB_MARGIN, handle)),
+        );
     }
 
     /// Adds a chip's knob. A cross can be dragged off with the chip, and any other knob is pressed.
@@ -259,13 +279,10 @@ impl Painter {
 
         // The word takes the side that the knob has left.
         let knob_w = if handle.is_some() { KNOB_W - 6.0 } else { 0.0 };
-        let (center, word_area, word, color) = match is_on {
-            true => {
-                (right_knob(area), area.split_right(knob_w, 0.0).1, t!("control-on"), Ink::OnAccent)
-            }
-            false => {
-                (left_knob(area), area.split_left(knob_w, 0.0).1, t!("control-off"), Ink::Quiet)
-            }
+        let (center, word_area, word, color) = if is_on {
+            (right_knob(area), area.split_right(knob_w, 0.0).1, t!("control-on"), Ink::OnAccent)
+        } else {
+            (left_knob(area), area.split_left(knob_w, 0.0).1, t!("control-off"), Ink::Quiet)
         };
         self.label((word_area.center_x(), area.center_y()), area.w, word, SWITCH.ink(color));
 
@@ -278,7 +295,7 @@ impl Painter {
     fn button(&mut self, area: Area, label: &str, handle: &Handle) {
         let mut knob = knob(right_knob(area), KNOB_RADIUS, handle);
 
-        let label_w = area.w - PADDING - KNOB_W - 2.0;
+        let label_w = area.w - PADDING - KNOB_W - KNOB_GAP;
         if width_of(label, BUTTON) <= label_w {
             let is_disabled = matches!(handle.effect, Effect::Disabled(_));
             let (body_class, style) = if is_disabled {
@@ -296,7 +313,7 @@ impl Painter {
 
 /// Returns the width that [`Painter::small_button`] needs for its label at a height.
 pub fn small_button_width(label: &str, height: f64) -> f64 {
-    9.0 + width_of(label, SMALL_BUTTON) + 2.0 + height
+    SMALL_PADDING + width_of(label, SMALL_BUTTON) + KNOB_GAP + height
 }
 
 fn knob((x, y): Point, radius: f64, handle: &Handle) -> Knob {

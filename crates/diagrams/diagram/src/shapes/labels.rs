@@ -3,7 +3,12 @@
 use crate::area::{Area, Point};
 use crate::painter::{NameBox, Painter};
 use crate::style::{T12, T13, T15, T18, T24, TextStyle};
-use crate::text::{begin, lines, name_pitch, width_of};
+use crate::text::{ROUNDING, begin, lines, name_pitch, width_of};
+
+/// From this height, a heading has its caption.
+const CAPTION_FROM_H: f64 = 30.0;
+/// The distance between the lines of a paragraph, as a multiple of the font size.
+const LINE_SPACING: f64 = 1.35;
 
 /// The icon, kind and name of an object.
 #[derive(Clone, Copy, Debug)]
@@ -53,17 +58,17 @@ impl Heading<'_> {
     fn size(&self, area: Area) -> &'static HeadingSize {
         let fits = |size: &&HeadingSize| {
             let name_w = size.icon + ICON_GAP + width_of(self.name, size.name);
-            size.height <= area.h && name_w <= area.w + 0.01
+            size.height <= area.h && name_w <= area.w + ROUNDING
         };
         HEADING_SIZES.iter().find(fits).unwrap_or(&HEADING_SIZES[HEADING_SIZES.len() - 1])
     }
 }
 
-/// Returns the number of lines for a name in an area that also has a line of small text, and how far
-/// that text has to move away for them.
+/// Returns the number of lines for a name in an area that also has a line of small text, and how
+/// far that text has to move away for them.
 pub(super) fn name_lines(name: &str, area: Area, style: TextStyle) -> (usize, f64) {
     let pitch = name_pitch(style);
-    let is_too_wide = name.contains('-') && width_of(name, style) > area.w + 0.01;
+    let is_too_wide = name.contains('-') && width_of(name, style) > area.w + ROUNDING;
     if is_too_wide && SMALL_LINE_H + 2.0 * pitch <= area.h { (2, pitch / 2.0) } else { (1, 0.0) }
 }
 
@@ -71,7 +76,7 @@ impl Painter {
     /// Draws a line of text with its vertical middle at the point, cut at the end to fit `width`.
     pub fn label(&mut self, (x, y): Point, width: f64, text: &str, style: TextStyle) {
         let baseline = y + style.size() * BASELINE;
-        self.text(x, baseline, begin(text, width + 0.01, style), style);
+        self.text(x, baseline, begin(text, width + ROUNDING, style), style);
     }
 
     /// Like [`Painter::label`], for a name: it's shortened together with the diagram's other names.
@@ -88,14 +93,14 @@ impl Painter {
         name: &str,
         style: TextStyle,
     ) {
-        let name_box = NameBox { whole: name.into(), width: width + 0.01, lines };
+        let name_box = NameBox { whole: name.into(), width: width + ROUNDING, lines };
         self.name_in_box(x, y + style.size() * BASELINE, name_box, style);
     }
 
     /// Like [`Painter::label`], for a caption that is left out rather than cut. Returns whether it
     /// was drawn.
     pub fn label_if_fits(&mut self, at: Point, width: f64, text: &str, style: TextStyle) -> bool {
-        let fits = !text.is_empty() && width_of(text, style) <= width + 0.01;
+        let fits = !text.is_empty() && width_of(text, style) <= width + ROUNDING;
         if fits {
             self.label(at, width, text, style);
         }
@@ -109,7 +114,7 @@ impl Painter {
 
     /// Draws text in as many lines as it needs, centered in an area.
     pub fn paragraph(&mut self, area: Area, text: &str, style: TextStyle) {
-        let pitch = style.size() * 1.35;
+        let pitch = style.size() * LINE_SPACING;
         let lines = lines(text, area.w, style, ((area.h / pitch) as usize).max(1));
 
         let first_y = area.center_y() - pitch * (lines.len() - 1) as f64 / 2.0;
@@ -129,13 +134,13 @@ impl Painter {
     pub fn heading(&mut self, area: Area, heading: Heading<'_>) -> Area {
         let size = heading.size(area);
         let (icon, text) = area.split_left(size.icon, ICON_GAP);
-        self.icon((icon.center_x(), icon.center_y()), size.icon, heading.glyph);
+        self.icon(icon.center(), size.icon, heading.glyph);
 
         let name_h = size.name.size();
         let (lines, shift) = name_lines(heading.name, text, size.name);
         let caption_at = (text.x, text.center_y() - name_h * 0.6 - shift);
-        let has_caption =
-            area.h >= 30.0 && self.label_if_fits(caption_at, text.w, heading.caption, size.caption);
+        let has_caption = area.h >= CAPTION_FROM_H
+            && self.label_if_fits(caption_at, text.w, heading.caption, size.caption);
 
         let name_y = text.center_y() + if has_caption { size.caption.size() * 0.62 } else { 0.0 };
         self.wrapped_name((text.x, name_y), text.w, lines, heading.name, size.name);
@@ -147,18 +152,23 @@ impl Painter {
     /// area is too low for it.
     pub fn stacked_heading(&mut self, area: Area, heading: Heading<'_>) {
         const CAPTION_H: f64 = 18.0;
+        const ICON_MAX: f64 = 40.0;
+        const ICON_MIN: f64 = 18.0;
+
         let fits = |size: &&HeadingSize| {
             size.height <= area.h && width_of(heading.name, size.name) <= area.w
         };
-        let size = HEADING_SIZES.iter().find(fits).unwrap_or(&HEADING_SIZES[3]);
+        let [.., smallest] = &HEADING_SIZES;
+        let size = HEADING_SIZES.iter().find(fits).unwrap_or(smallest);
 
         let has_caption =
             !heading.caption.is_empty() && width_of(heading.caption, size.caption) <= area.w;
         let caption_h = if has_caption { CAPTION_H } else { 0.0 };
         let (lines, shift) = name_lines(heading.name, area.padded(0.0, 2.0), size.name);
         let text_h = caption_h + size.name.size() * 1.25 + 2.0 * shift;
-        let icon = (area.h - text_h - ICON_GAP).min(40.0);
-        let icon_h = if icon >= 18.0 && !heading.glyph.is_empty() { icon + ICON_GAP } else { 0.0 };
+        let icon = (area.h - text_h - ICON_GAP).min(ICON_MAX);
+        let icon_h =
+            if icon >= ICON_MIN && !heading.glyph.is_empty() { icon + ICON_GAP } else { 0.0 };
 
         let (icon_area, text) = area.centered(area.w, icon_h + text_h).split_top(icon_h, 0.0);
         let (caption, name) = text.split_top(caption_h, 0.0);

@@ -6,13 +6,16 @@ use std::rc::Rc;
 use i18n::t;
 use protocol::{Item, Model, StatusIcon};
 
-use super::Look;
 use super::labels::name_lines;
+use super::{DOT_SIZE, Look};
 use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::{Folding, Scene};
 use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
 use crate::text::width_of;
+
+/// From this height, a pill has a status line and a knob.
+pub const STATUS_PILL_H: f64 = 36.0;
 
 /// What a pill shows besides the Pod's name and icon.
 #[derive(Clone, Copy, Debug, Default)]
@@ -58,7 +61,7 @@ const SIZES: [PillSize; 4] = [
         knob_radius: 14.0,
     },
     PillSize {
-        height: 36.0,
+        height: STATUS_PILL_H,
         padding: 9.0,
         icon: 16.0,
         name: T13.bold(),
@@ -76,19 +79,23 @@ const SIZES: [PillSize; 4] = [
 ];
 /// The sizes of pills that are too small for the usual knob but keep one, largest first.
 const COMPACT_SIZES: [PillSize; 2] = [
-    PillSize { height: 36.0, status: Some(T12), knob_radius: 10.0, ..SIZES[3] },
+    PillSize { height: STATUS_PILL_H, status: Some(T12), knob_radius: 10.0, ..SIZES[3] },
     PillSize { knob_radius: 9.0, ..SIZES[3] },
 ];
 /// The gap on each side of the text.
 const TEXT_GAP: f64 = 6.0;
 /// A narrower pill has no knob, so that its name stays readable.
 const KNOB_FROM_W: f64 = 132.0;
+/// The space after the text or the knob, as a share of that before the icon.
+const END_PADDING_SHARE: f64 = 0.7;
+/// The size of the icon in a round pill, as a share of its height.
+const MARK_SHARE: f64 = 0.42;
 
 impl PillSize {
     /// Returns the width of a pill apart from its text.
     fn frame_w(&self, has_knob: bool) -> f64 {
         let knob_w = if has_knob { 2.0 * self.knob_radius } else { 0.0 };
-        self.padding + self.icon + 2.0 * TEXT_GAP + knob_w + self.padding * 0.7
+        self.padding + self.icon + 2.0 * TEXT_GAP + knob_w + self.padding * END_PADDING_SHARE
     }
 }
 
@@ -181,7 +188,8 @@ impl Scene {
     pub fn pod_mark(&mut self, pod: &Rc<Item>, area: Area) {
         let look = if is_leaving(pod) { Look::Absent } else { Look::Normal };
         let mark = if pod.model == Model::DeletedPod { StatusIcon::Off } else { pod.state.mark };
-        let icon = area.local().centered((area.h * 0.42).max(14.0), (area.h * 0.42).max(14.0));
+        let size = (area.h * MARK_SHARE).max(DOT_SIZE);
+        let icon = area.local().centered(size, size);
 
         let radius = area.h / 2.0;
         self.item(pod, [area.x, area.y, area.w, area.h, radius], "capsule", |painter| {
@@ -214,7 +222,7 @@ impl Painter {
 
         let mark = if pod.model == Model::DeletedPod { StatusIcon::Off } else { pod.state.mark };
         self.mark(mark, area.x + size.padding, y - size.icon / 2.0, size.icon);
-        let knob_x = area.right() - size.padding * 0.7 - size.knob_radius;
+        let knob_x = area.right() - size.padding * END_PADDING_SHARE - size.knob_radius;
         self.knob((knob_x, y), size.knob_radius, handle.as_ref());
 
         let x = area.x + size.padding + size.icon + TEXT_GAP;
@@ -226,25 +234,27 @@ impl Painter {
             let Some(status) = failure_status(pod, width, size.name) else {
                 return self.name((x, y), text_w, &pod.label, name_style);
             };
-            let class = T12.right().ink(Ink::Failed);
+            let text_style = T12.right().ink(Ink::Failed);
             self.name((x, y), width - TEXT_GAP - width_of(status, T12), &pod.label, name_style);
-            return self.label((x + width, y), width_of(status, T12), status, class);
+            return self.label((x + width, y), width_of(status, T12), status, text_style);
         };
+
         let text = Area { w: text_w, ..area.padded(0.0, 2.0) };
         let (lines, shift) = name_lines(&pod.label, text, name_style);
         let name_y = y - status_style.size() * 0.64;
         self.wrapped_name((x, name_y), text_w, lines, &pod.label, name_style);
 
-        let color = match (style.look.filter(|_| style.detail.is_some()), pod.state.mark) {
+        let detail_look = style.detail.and(style.look);
+        let color = match (detail_look, pod.state.mark) {
             (Some(look @ (Look::Failed | Look::Warning)), _) => look.ink(),
             (_, StatusIcon::Creating) => Ink::Creating,
             (_, mark) => Look::of_problem(mark).ink(),
         };
-        let class = status_style.ink(color);
+        let text_style = status_style.ink(color);
         let mut statuses = style.detail.into_iter().chain([pod_status(pod)]);
-        let status = statuses.find(|status| width_of(status, class) <= text_w);
+        let status = statuses.find(|status| width_of(status, text_style) <= text_w);
         let at = (x, y + size.name.size() * 0.6 + shift);
-        self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), class);
+        self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), text_style);
     }
 }
 
@@ -265,7 +275,7 @@ fn name_suffix(pod: &Item) -> &str {
 
 /// Returns the sizes inside a pill, and whether it has space for a knob.
 fn size_and_knob(pod: &Item, area: Area, style: PillStyle<'_>) -> (&'static PillSize, bool) {
-    let has_knob = !style.is_background && area.w >= KNOB_FROM_W && area.h >= SIZES[2].height;
+    let has_knob = !style.is_background && area.w >= KNOB_FROM_W && area.h >= STATUS_PILL_H;
     let usual = size_for(pod, area, has_knob);
     let is_whole = || usual.frame_w(true) + width_of(&pod.label, usual.name) <= area.w;
     if !style.keeps_knob || style.is_background || (has_knob && is_whole()) {

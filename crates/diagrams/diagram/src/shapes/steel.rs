@@ -4,12 +4,20 @@
 //! fill takes `text-on-lamp`. Objects are ordinary panels and Pods.
 
 use super::PANEL_RADIUS;
+use super::wires::{BOLD_HEAD, HEAD};
 use crate::area::{Area, Point};
 use crate::painter::{Painter, n};
 use crate::style::{Ink, T12, T14};
 
 /// The corner radius of an opened component.
-const COMPONENT_RADIUS: f64 = 13.0;
+pub const COMPONENT_RADIUS: f64 = 13.0;
+/// From this height, the title of a frame has larger text.
+const LARGE_TITLE_FROM_H: f64 = 26.0;
+const FRAME_PADDING: f64 = 8.0;
+/// The size of a badge's icon, as a multiple of its radius.
+const BADGE_ICON_SCALE: f64 = 1.4;
+/// The length of a small arrowhead inside a component.
+pub const STEEL_HEAD: f64 = 9.0;
 
 /// A color that is legible on a component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,8 +48,8 @@ pub enum Badge {
 }
 
 impl Steel {
-    /// Returns the class that sets the color of a wire, or of a shape with the class `steel-fill` or
-    /// `steel-line`.
+    /// Returns the class that sets the color of a wire, or of a shape with the class `steel-fill`
+    /// or `steel-line`.
     pub fn class(self) -> &'static str {
         match self {
             Steel::Idle => "steel-idle",
@@ -65,8 +73,8 @@ impl Steel {
 }
 
 impl Painter {
-    /// Draws the body of a component. A stopped one is a dashed orange outline, and text on that takes
-    /// the ordinary classes.
+    /// Draws the body of a component. A stopped one is a dashed orange outline, and text on that
+    /// takes the ordinary classes.
     pub fn component_body(&mut self, area: Area, is_running: bool) {
         self.rounded(area, COMPONENT_RADIUS, if is_running { "machine" } else { "machine off" });
     }
@@ -90,7 +98,7 @@ impl Painter {
 
     /// Draws a wire on a component, with an arrowhead.
     pub fn steel_arrow(&mut self, points: &[Point], color: Steel) {
-        let (head, weight) = if color == Steel::Idle { (10.0, "") } else { (15.0, "bold") };
+        let (head, weight) = if color == Steel::Idle { (HEAD, "") } else { (BOLD_HEAD, "bold") };
         self.pointed(points, head, &format!("{weight} {}", color.class()));
     }
 
@@ -104,30 +112,28 @@ impl Painter {
         };
         self.circle(x, y, radius, class);
 
-        let size = radius * 1.4;
+        let size = radius * BADGE_ICON_SCALE;
         self.glyph_as(icon, x - size / 2.0, y - size / 2.0, (size, size), "line-icon on-lamp");
     }
 
-    /// Draws a neighboring component as a frame with a dark title, such as the API server around the
-    /// objects that it holds. Returns the area inside.
+    /// Draws a neighboring component as a frame with a dark title, such as the API server around
+    /// the objects that it holds. Returns the area inside.
     pub fn titled_frame(&mut self, area: Area, title: &str, title_h: f64) -> Area {
         let radius = COMPONENT_RADIUS - 1.0;
         self.rounded(area, radius, "steel-frame");
 
         let corner = format!("a{radius} {radius} 0 0 1 {radius}");
-        let (side, across) = (n(title_h - radius), n(area.w - 2.0 * radius));
+        let side = n(title_h - radius);
+        let across = n(area.w - 2.0 * radius);
         let start = format!("M{} {}", n(area.x), n(area.y + title_h));
         self.path(
             format!("{start}v-{side}{corner} -{radius}h{across}{corner} {radius}v{side}z"),
             "machine",
         );
 
-        let style = if title_h >= 26.0 {
-            T14.bold().ink(Ink::OnSteel)
-        } else {
-            T12.bold().ink(Ink::OnSteel)
-        };
+        let size = if title_h >= LARGE_TITLE_FROM_H { T14 } else { T12 };
+        let style = size.bold().ink(Ink::OnSteel);
         self.label((area.x + 12.0, area.y + title_h / 2.0), area.w - 20.0, title, style);
-        area.below(area.y + title_h).padded(8.0, 8.0)
+        area.below(area.y + title_h).padded(FRAME_PADDING, FRAME_PADDING)
     }
 }

@@ -4,6 +4,15 @@ use super::Look;
 use crate::area::Point;
 use crate::painter::{Painter, n};
 
+/// The length of an arrowhead: on an ordinary arrow, on a thick one and on a thin one.
+pub const HEAD: f64 = 10.0;
+pub const BOLD_HEAD: f64 = 15.0;
+pub const THIN_HEAD: f64 = 8.0;
+/// How far an arrowhead reaches to each side, as a share of its length.
+const HEAD_SPREAD: f64 = 0.6;
+const FAILURE_RADIUS: f64 = 10.0;
+const CROSS_SIZE: f64 = 14.0;
+
 impl Painter {
     /// Draws a line through the points, with its right angles rounded.
     pub fn wire(&mut self, points: &[Point], look: Look) {
@@ -12,23 +21,29 @@ impl Painter {
 
     /// Draws a wire with an arrowhead at its last point.
     pub fn arrow(&mut self, points: &[Point], look: Look) {
-        self.pointed(points, 10.0, look.class());
+        self.pointed(points, HEAD, look.class());
     }
 
     /// Draws a thin, dashed arrow that means "configures".
     pub fn config_arrow(&mut self, points: &[Point], look: Look) {
-        self.pointed(points, 8.0, &format!("config {}", look.class()));
+        self.pointed(points, THIN_HEAD, &format!("config {}", look.class()));
     }
 
     /// Draws a short, thick arrow that means "is replaced by".
     pub fn bold_arrow(&mut self, from: Point, to: Point, look: Look) {
-        self.pointed(&[from, to], 15.0, &format!("bold {}", look.class()));
+        self.pointed(&[from, to], BOLD_HEAD, &format!("bold {}", look.class()));
     }
 
     /// Draws a round cross where a request fails.
     pub fn failure(&mut self, (x, y): Point) {
-        self.circle(x, y, 10.0, "fill-failed");
-        self.glyph_as("h-remove", x - 7.0, y - 7.0, (14.0, 14.0), "line-icon on-fill");
+        self.circle(x, y, FAILURE_RADIUS, "fill-failed");
+        self.glyph_as(
+            "h-remove",
+            x - CROSS_SIZE / 2.0,
+            y - CROSS_SIZE / 2.0,
+            (CROSS_SIZE, CROSS_SIZE),
+            "line-icon on-fill",
+        );
     }
 
     /// Draws a wire with these classes, and an arrowhead `head` long.
@@ -39,13 +54,15 @@ impl Painter {
         let (dx, dy) = ((x - from_x) / length * head, (y - from_y) / length * head);
 
         // The line ends at the base of the arrowhead, so that the tip stays sharp.
-        let (base_x, base_y) = (x - dx, y - dy);
+        let base_x = x - dx;
+        let base_y = y - dy;
         let mut line = points.to_vec();
         line[points.len() - 1] = (base_x, base_y);
         self.line(&line, format!("wire {class}"));
 
         let corner = |side: f64| format!("{} {}", n(base_x - dy * side), n(base_y + dx * side));
-        let triangle = format!("M{} {}L{}L{}z", n(x), n(y), corner(0.6), corner(-0.6));
+        let triangle =
+            format!("M{} {}L{}L{}z", n(x), n(y), corner(HEAD_SPREAD), corner(-HEAD_SPREAD));
         self.path(triangle, format!("wire-head {class}"));
     }
 }

@@ -47,6 +47,7 @@ pub fn wrap<'a>(whole: Graph<'a>, scope: &Scope<'a>) -> Bands<'a> {
             base::sort::by_key(&mut cards, |view| &view.item.name);
             (count, Graph::new(&cards, scope, calls, None))
         };
+
         let candidates = (1..=rest.len()).map(|count| band_of(count, Calls::Edges));
         let longest = candidates.take_while(|(_, band)| fits(band)).last();
         let (count, band) = longest.unwrap_or_else(|| band_of(1, Calls::Stubs));
@@ -69,6 +70,7 @@ impl BandPlans {
         let spare_h = ((area.h - size(bands).h) / bands.len() as f64).floor();
         let mut plans = Vec::new();
         let mut band_of = BTreeMap::new();
+
         for (index, band) in bands.iter_mut().enumerate() {
             let area = Size { w: area.w, h: band.size().h + spare_h };
             plans.push(Plan::new(band, area));

@@ -64,6 +64,7 @@ fn draw_cards<'a>(
     // The filter stays in the toolbar at every level.
     let header = Header { offers_choices: false, ..Header::new(namespace, "Namespace") };
     let area = Area::inside_margins(size);
+
     let has_calls =
         wires.iter().any(|wire| matches!(wire.kind, WireKind::Request | WireKind::Backend));
     let note = super::note(workloads as usize, has_calls, area.w);

@@ -17,6 +17,16 @@ use crate::scene::Size;
 pub const GAP_MIN: f64 = 10.0;
 /// The width of a gutter that no edge crosses.
 const EMPTY_GUTTER: f64 = 20.0;
+/// Unconnected nodes form a grid with about this many rows per column.
+const GRID_ASPECT: f64 = 1.5;
+/// Columns don't fill evenly, so their number is planned for this multiple of the nodes' height.
+const HEIGHT_RESERVE: f64 = 1.15;
+/// The most further trunks for which a gutter widens.
+const EXTRA_TRUNKS_MAX: usize = 3;
+
+/// The sides of a node, as indexes into its docks and stubs.
+pub const ABOVE: usize = 0;
+pub const BELOW: usize = 1;
 
 /// What all graphs of a map share.
 pub struct Scope<'a> {
@@ -72,6 +82,7 @@ pub struct Node<'a> {
     /// The left edge, and the y coordinate of the anchor line.
     pub x: f64,
     pub y: f64,
+    /// The node and the status of each call that has an edge.
     pub calls: Vec<(usize, CallStatus)>,
     /// The callers that are docked above and below.
     pub docks: [Option<usize>; 2],
@@ -95,6 +106,7 @@ pub struct Graph<'a> {
     pub segments: Vec<(usize, usize)>,
 }
 
+/// The state of a card in the depth-first search. A call to an open card closes a cycle.
 #[derive(Clone, Copy, PartialEq)]
 enum Visit {
     New,
@@ -112,8 +124,14 @@ impl<'a> Graph<'a> {
         plan: Option<&Plan>,
     ) -> Graph<'a> {
         let namespace = cards[0].item.namespace.as_str();
-        let (nodes, columns, segments) = Default::default();
-        let mut graph = Graph { namespace, level: scope.level, calls, nodes, columns, segments };
+        let mut graph = Graph {
+            namespace,
+            level: scope.level,
+            calls,
+            nodes: Vec::new(),
+            columns: Vec::new(),
+            segments: Vec::new(),
+        };
         for view in cards {
             graph.add(view.item.key.clone(), Body::Card(view));
         }
@@ -139,22 +157,20 @@ impl<'a> Graph<'a> {
 
     fn add(&mut self, id: String, body: Body<'a>) -> usize {
         let (w, h, anchor) = cards::measure(body, self.namespace, self.level);
-        let (calls, docks, stubs, lanes) = Default::default();
-        let (column, x, y, is_docked) = (0, 0.0, 0.0, false);
         self.nodes.push(Node {
             id,
             body,
             w,
             h,
             anchor,
-            column,
-            x,
-            y,
-            calls,
-            docks,
-            is_docked,
-            stubs,
-            lanes,
+            column: 0,
+            x: 0.0,
+            y: 0.0,
+            calls: Vec::new(),
+            docks: [None; 2],
+            is_docked: false,
+            stubs: [None, None],
+            lanes: Vec::new(),
         });
         self.nodes.len() - 1
     }
@@ -169,11 +185,12 @@ impl<'a> Graph<'a> {
         let is_in_other_band = |call: &Call| {
             call.namespace == self.namespace && cards.iter().all(|view| view.item.key != call.to)
         };
+
         let caller = cards[from];
         let calls = caller.card.calls.iter().filter(|call| !scope.is_to_hub(caller, call));
         let (stubbed, edges): (Vec<&Call>, _) =
             calls.partition(|call| self.calls == Calls::Stubs || is_in_other_band(call));
-        self.nodes[from].stubs[1] = Stub::outgoing(&stubbed, self.namespace);
+        self.nodes[from].stubs[BELOW] = Stub::outgoing(&stubbed, self.namespace);
         edges
     }
 
@@ -183,18 +200,20 @@ impl<'a> Graph<'a> {
         let mut stubbed = vec![Vec::new(); cards.len()];
         let mut pills = Vec::new();
         for caller in scope.all {
-            let (namespace, name, key) =
-                (&caller.item.namespace, &caller.item.name, &caller.item.key);
+            let protocol::Item { namespace, name, key, .. } = &**caller.item;
             let is_outside = cards.iter().all(|view| view.item.key != *key);
             let mut calls = Vec::new();
             for call in &caller.card.calls {
-                let Some(to) = cards.iter().position(|it| it.item.key == call.to) else { continue };
+                let Some(to) = cards.iter().position(|view| view.item.key == call.to) else {
+                    continue;
+                };
                 if self.calls == Calls::Stubs || scope.is_to_hub(caller, call) {
                     stubbed[to].push((caller, call));
                 } else if is_outside {
                     calls.push((to, call.status));
                 }
             }
+
             if !calls.is_empty() {
                 let body = Body::Pill { namespace, name, key, is_failing: false };
                 let pill = self.add(format!("{key}>"), body);
@@ -204,7 +223,7 @@ impl<'a> Graph<'a> {
         }
 
         for (node, calls) in self.nodes.iter_mut().zip(stubbed) {
-            node.stubs[0] = Stub::incoming(&calls, self.namespace);
+            node.stubs[ABOVE] = Stub::incoming(&calls, self.namespace);
         }
         pills
     }
@@ -253,7 +272,8 @@ impl<'a> Graph<'a> {
     /// Counts the callers of each node, except the docked ones.
     fn callers(&self) -> Vec<usize> {
         let mut callers = vec![0; self.nodes.len()];
-        for (to, _) in self.nodes.iter().filter(|it| !it.is_docked).flat_map(|it| &it.calls) {
+        for (to, _) in self.nodes.iter().filter(|node| !node.is_docked).flat_map(|node| &node.calls)
+        {
             callers[*to] += 1;
         }
         callers
@@ -265,9 +285,9 @@ impl<'a> Graph<'a> {
         let mut candidates = vec![[None; 2]; self.nodes.len()];
         for (at, node) in self.nodes.iter().enumerate().filter(|(at, _)| callers[*at] == 0) {
             let side = match node.body {
-                Body::Card(view) if view.is_client() => 1,
+                Body::Card(view) if view.is_client() => BELOW,
                 Body::Card(view) if view.card.role != Role::Entry => continue,
-                _ => 0,
+                _ => ABOVE,
             };
             if let [(to, _)] = node.calls[..]
                 && node.stubs.iter().all(Option::is_none)
@@ -276,11 +296,15 @@ impl<'a> Graph<'a> {
                 candidates[to][side] = Some(at);
             }
         }
+
         for (at, docks) in candidates.into_iter().enumerate() {
-            let has_calls = !self.nodes[at].calls.is_empty() || self.nodes[at].stubs[1].is_some();
+            let has_calls =
+                !self.nodes[at].calls.is_empty() || self.nodes[at].stubs[BELOW].is_some();
             if docks.iter().flatten().count() == callers[at] && has_calls {
                 self.nodes[at].docks = docks;
-                docks.into_iter().flatten().for_each(|it| self.nodes[it].is_docked = true);
+                for caller in docks.into_iter().flatten() {
+                    self.nodes[caller].is_docked = true;
+                }
             }
         }
     }
@@ -291,15 +315,19 @@ impl<'a> Graph<'a> {
         for node in &mut self.nodes {
             node.column = remembered(node).unwrap_or(0);
         }
+
         for &from in finished.iter().rev() {
             let caller = &self.nodes[from];
-            let (next, calls) =
-                (caller.column + usize::from(!caller.is_docked), caller.calls.clone());
+            let next = caller.column + usize::from(!caller.is_docked);
+            let calls = caller.calls.clone();
             for (to, _) in calls {
                 self.nodes[to].column = self.nodes[to].column.max(next);
             }
         }
-        let (callers, mut unconnected) = (self.callers(), Vec::new());
+
+        // A node without callers moves up to the column before its nearest target.
+        let callers = self.callers();
+        let mut unconnected = Vec::new();
         for (at, callers) in callers.into_iter().enumerate() {
             let node = &self.nodes[at];
             let nearest = node.calls.iter().map(|(to, _)| self.nodes[*to].column).min();
@@ -333,12 +361,14 @@ impl<'a> Graph<'a> {
         let spare =
             room.w - self.size().w + if self.columns.is_empty() { EMPTY_GUTTER } else { 0.0 };
         let fitting = self.columns.len() + (spare / (widest + EMPTY_GUTTER)) as usize;
+
         let stacked: f64 = self.nodes.iter().map(|node| node.h + self.level.gap()).sum();
-        let balanced = (unconnected.len() as f64 / 1.5).sqrt().round();
-        let wanted = balanced.max((1.15 * stacked / room.h.max(1.0)).ceil()) as usize;
+        let balanced = (unconnected.len() as f64 / GRID_ASPECT).sqrt().round();
+        let wanted = balanced.max((HEIGHT_RESERVE * stacked / room.h.max(1.0)).ceil()) as usize;
         let most = self.columns.len() + unconnected.len();
         let count = plan.map_or(wanted.min(fitting).min(most), Plan::columns);
         self.columns.resize(count.max(self.columns.len()).max(1), Vec::new());
+
         for &node in unconnected {
             let spare = (room.w - self.size().w).max(0.0);
             let shortest = (0..self.columns.len()).min_by_key(|at| {
@@ -352,7 +382,8 @@ impl<'a> Graph<'a> {
     /// Splits the calls into segments. A caller's long calls share one lane per skipped column.
     fn add_lanes(&mut self) {
         for from in self.columns.concat() {
-            let (first, calls) = (self.nodes[from].column, self.nodes[from].calls.clone());
+            let first = self.nodes[from].column;
+            let calls = self.nodes[from].calls.clone();
             let last = calls.iter().map(|(to, _)| self.nodes[*to].column).max().unwrap_or(0);
             let mut path = vec![from];
             for column in first + 1..last {
@@ -361,6 +392,7 @@ impl<'a> Graph<'a> {
                 self.segments.push((path[path.len() - 1], lane));
                 path.push(lane);
             }
+
             for (to, _) in calls {
                 self.segments.push((path[self.nodes[to].column - first - 1], to));
             }
@@ -376,7 +408,7 @@ impl<'a> Graph<'a> {
             let stub_h = if node.stubs[side].is_some() { STUB_H } else { 0.0 };
             node.docks[side].map_or(stub_h, |at| self.nodes[at].h + self.level.dock_gap())
         };
-        (node.anchor + docked(0), node.h - node.anchor + docked(1))
+        (node.anchor + docked(ABOVE), node.h - node.anchor + docked(BELOW))
     }
 
     /// Returns the height of a column with the given gap between its nodes.
@@ -409,7 +441,7 @@ impl<'a> Graph<'a> {
         match self.sources(column).len() {
             _ if column + 1 == self.columns.len() => 0.0,
             0 => EMPTY_GUTTER,
-            trunks => least + step * (trunks - 1).min(3) as f64,
+            trunks => least + step * (trunks - 1).min(EXTRA_TRUNKS_MAX) as f64,
         }
     }
 
@@ -420,14 +452,19 @@ impl<'a> Graph<'a> {
         Size { w, h: columns.map(|at| self.height(at, GAP_MIN)).fold(0.0, f64::max) }
     }
 
-    /// Returns a node's neighbors in the previous column, the next one, or both.
-    pub fn neighbors(&self, node: usize, before: bool, after: bool) -> Vec<usize> {
-        let other = |&(from, to): &(usize, usize)| match () {
-            () if before && to == node => Some(from),
-            () if after && from == node => Some(to),
-            () => None,
-        };
-        self.segments.iter().filter_map(other).collect()
+    /// Returns a node's neighbors in the previous column.
+    pub fn before(&self, node: usize) -> Vec<usize> {
+        self.segments.iter().filter(|(_, to)| *to == node).map(|(from, _)| *from).collect()
+    }
+
+    /// Returns a node's neighbors in the next column.
+    pub fn after(&self, node: usize) -> Vec<usize> {
+        self.segments.iter().filter(|(from, _)| *from == node).map(|(_, to)| *to).collect()
+    }
+
+    /// Returns a node's neighbors on both sides.
+    pub fn neighbors(&self, node: usize) -> Vec<usize> {
+        [self.before(node), self.after(node)].concat()
     }
 }
 

@@ -35,8 +35,9 @@ pub struct Landmarks {
     problems: Vec<Rect>,
     /// The card at which a healthy map starts.
     entry: Rect,
-    /// The scene's right and bottom edge.
-    end: (f64, f64),
+    /// The scene's size.
+    scene_w: f64,
+    scene_h: f64,
 }
 
 impl Landmarks {
@@ -45,6 +46,7 @@ impl Landmarks {
             let figure = scene.figure(key)?;
             Some(Rect { x: figure.x, y: figure.y, w: figure.w, h: figure.h })
         };
+
         let failing = cards.iter().filter(|view| view.card.is_failing());
         let mut problems: Vec<(u8, Rect)> =
             failing.filter_map(|view| Some((view.severity(), rect(&view.item.key)?))).collect();
@@ -53,7 +55,8 @@ impl Landmarks {
         Landmarks {
             problems: problems.into_iter().map(|(_, card)| card).collect(),
             entry: entry.and_then(rect).unwrap_or_default(),
-            end: (scene.w, scene.h),
+            scene_w: scene.w,
+            scene_h: scene.h,
         }
     }
 
@@ -79,12 +82,13 @@ impl Landmarks {
 
     /// Returns the view of `card` that has the most problems, centered on them.
     fn view_of(&self, card: &Rect, Size { w, h }: Size) -> Rect {
-        let x = (card.x + (card.w - w) / 2.0).min(self.end.0 - w).max(0.0);
-        let view_at = |y: f64| Rect { x, y: y.min(self.end.1 - h).max(TOP), w, h };
+        let x = (card.x + (card.w - w) / 2.0).min(self.scene_w - w).max(0.0);
+        let view_at = |y: f64| Rect { x, y: y.min(self.scene_h - h).max(TOP), w, h };
         let views = self.problems.iter().map(|problem| view_at(problem.y));
         let fullest = views.filter(|view| view.shows(card)).min_by_key(|view| self.hidden(*view));
 
-        let shown = self.problems.iter().filter(|it| fullest.is_some_and(|view| view.shows(it)));
+        let shown =
+            self.problems.iter().filter(|problem| fullest.is_some_and(|view| view.shows(problem)));
         let (top, bottom) = shown.fold((card.y, card.y + card.h), |(top, bottom), problem| {
             (top.min(problem.y), bottom.max(problem.y + problem.h))
         });

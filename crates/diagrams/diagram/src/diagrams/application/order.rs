@@ -8,13 +8,22 @@ use super::graph::Graph;
 const RUNS_MAX: usize = 12;
 /// Bounds the work, which grows with the square of the number of segments.
 const EFFORT: usize = 120_000;
+/// The barycenter sweeps of a run, and the most sifting passes after them.
+const SWEEPS: usize = 5;
+const SIFTS_MAX: usize = 3;
+/// A later run must be cheaper by this much to replace an earlier one.
+const IMPROVEMENT_MIN: f64 = 0.3;
+/// The cost of an edge from the top of one column to the bottom of the next, in crossings.
+const SLOPE_COST: f64 = 0.2;
+/// Turns a position into an integer key.
+const SORT_PRECISION: f64 = 1e6;
 
 /// Reorders the graph's columns.
 pub fn reduce_crossings(graph: &mut Graph<'_>) {
     let count = graph.nodes.len();
     let mut order = Order {
-        before: (0..count).map(|node| graph.neighbors(node, true, false)).collect(),
-        after: (0..count).map(|node| graph.neighbors(node, false, true)).collect(),
+        before: (0..count).map(|node| graph.before(node)).collect(),
+        after: (0..count).map(|node| graph.after(node)).collect(),
         place: vec![0.0; count],
     };
 
@@ -25,16 +34,18 @@ pub fn reduce_crossings(graph: &mut Graph<'_>) {
     for run in 0..effort.clamp(1, RUNS_MAX) {
         // The first run starts from the given order, and each later one from a shuffled order.
         for column in &mut columns {
-            for index in (1..column.len()).filter(|_| run > 0) {
-                column.swap(index, rng.below(index as u64 + 1) as usize);
+            if run > 0 {
+                for index in 1..column.len() {
+                    column.swap(index, rng.below(index as u64 + 1) as usize);
+                }
             }
             order.number(column);
         }
 
-        for pass in 0..5 {
+        for pass in 0..SWEEPS {
             order.sweep(&mut columns, pass % 2 == 0);
         }
-        for _ in 0..effort.min(3) {
+        for _ in 0..effort.min(SIFTS_MAX) {
             for column in &mut columns {
                 sift(column, &|a, b| order.crossings(a, b));
                 order.number(column);
@@ -42,7 +53,7 @@ pub fn reduce_crossings(graph: &mut Graph<'_>) {
         }
 
         let cost = order.cost(&columns);
-        if cost < best_cost - 0.3 {
+        if cost < best_cost - IMPROVEMENT_MIN {
             best_cost = cost;
             graph.columns.clone_from(&columns);
         }
@@ -79,7 +90,8 @@ impl Order {
             base::sort::by_cached_key(&mut columns[at], |node| {
                 let sum: f64 = side[*node].iter().map(|other| self.place[*other]).sum();
                 let count = side[*node].len();
-                (1e6 * if count == 0 { self.place[*node] } else { sum / count as f64 }) as i64
+                (SORT_PRECISION * if count == 0 { self.place[*node] } else { sum / count as f64 })
+                    as i64
             });
             self.number(&columns[at]);
         }
@@ -102,10 +114,10 @@ impl Order {
         for column in columns {
             for (row, &node) in column.iter().enumerate() {
                 let crossed: i32 =
-                    column[row + 1..].iter().map(|it| self.crossings(node, *it)).sum();
+                    column[row + 1..].iter().map(|lower| self.crossings(node, *lower)).sum();
                 let rise =
                     self.after[node].iter().map(|to| (self.place[*to] - self.place[node]).abs());
-                cost += f64::from(crossed) / 2.0 + 0.2 * rise.sum::<f64>();
+                cost += f64::from(crossed) / 2.0 + SLOPE_COST * rise.sum::<f64>();
             }
         }
         cost
@@ -115,8 +127,10 @@ impl Order {
 /// Moves each element to its cheapest position. `cost(a, b)` applies if `a` comes before `b`.
 pub fn sift(order: &mut Vec<usize>, cost: &dyn Fn(usize, usize) -> i32) {
     for element in order.clone() {
-        let Some(from) = order.iter().position(|it| *it == element) else { continue };
+        let Some(from) = order.iter().position(|other| *other == element) else { continue };
         order.remove(from);
+
+        // The cost of each position, relative to the first one.
         let mut totals = vec![0];
         for (at, other) in order.iter().enumerate() {
             totals.push(totals[at] + cost(*other, element) - cost(element, *other));

@@ -20,6 +20,16 @@ const SHORT_NAME: TextStyle = T12.bold();
 const CAPTION_FROM_H: f64 = 32.0;
 /// From this height, its name is larger.
 const LARGE_FROM_H: f64 = 48.0;
+/// The width of an etcd member, with its full and its short name.
+const MEMBER_W: f64 = 68.0;
+const MEMBER_W_SHORT: f64 = 30.0;
+/// The space on both sides of a full and of a short name together.
+const NAME_MARGINS: f64 = 20.0;
+const SHORT_NAME_MARGINS: f64 = 9.0;
+/// The same for any text, at the least.
+const TEXT_MARGINS: f64 = 4.0;
+/// From this height, a pill on a node has the usual size of name.
+const LARGE_PILL_FROM_H: f64 = 24.0;
 
 /// How a component is named.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -33,13 +43,13 @@ pub enum Naming {
 /// Returns the width of a box that shows a component's whole name.
 pub fn width(item: &Item, naming: Naming) -> f64 {
     match naming {
-        Naming::Full if is_etcd_member(item) => 68.0,
-        Naming::Full => width_of(&item.label, NAME).max(width_of(role(item), T12)) + 20.0,
-        Naming::Short if is_etcd_member(item) => 30.0,
+        Naming::Full if is_etcd_member(item) => MEMBER_W,
+        Naming::Full => width_of(&item.label, NAME).max(width_of(role(item), T12)) + NAME_MARGINS,
+        Naming::Short if is_etcd_member(item) => MEMBER_W_SHORT,
         Naming::Short => {
             let name = short_name(item);
             let (first, last) = name.rsplit_once(' ').unwrap_or((&name, ""));
-            width_of(first, SHORT_NAME).max(width_of(last, SHORT_NAME)) + 9.0
+            width_of(first, SHORT_NAME).max(width_of(last, SHORT_NAME)) + SHORT_NAME_MARGINS
         }
     }
 }
@@ -49,7 +59,9 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
     scene.item(item, [area.x, area.y, area.w, area.h, RADIUS], "part", |painter| {
         let area = area.local();
         let [name_color, caption_color] = draw_box(painter, item, area, RADIUS);
-        let (x, y, text_w) = (area.center_x(), area.center_y(), area.w - 4.0);
+        let x = area.center_x();
+        let y = area.center_y();
+        let text_w = area.w - TEXT_MARGINS;
 
         let (name, style) = match naming {
             Naming::Full if area.h >= LARGE_FROM_H => {
@@ -63,6 +75,7 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
             }
             Naming::Short => (short_name(item), SHORT_NAME),
         };
+
         let style = style.centered().ink(name_color);
         let name = lines(&name, text_w, style, 2);
         if let [first, second] = name.as_slice() {
@@ -79,7 +92,12 @@ pub fn draw(scene: &mut Scene, item: &Rc<Item>, area: Area, naming: Naming) {
         };
         let caption_style = T12.centered().ink(caption_color);
         let has_caption = area.h >= CAPTION_FROM_H
-            && painter.label_if_fits((x, y + offset), text_w - 4.0, caption, caption_style);
+            && painter.label_if_fits(
+                (x, y + offset),
+                text_w - TEXT_MARGINS,
+                caption,
+                caption_style,
+            );
         painter.label((x, if has_caption { y - offset } else { y }), text_w, &name[0], style);
     });
 }
@@ -90,14 +108,14 @@ pub fn draw_on_node(scene: &mut Scene, item: &Rc<Item>, area: Area) {
     scene.item(item, [area.x, area.y, area.w, area.h, radius], "part", |painter| {
         let area = area.local();
         let [color, _] = draw_box(painter, item, area, radius);
-        let style = if area.h >= 24.0 { NAME } else { SHORT_NAME };
-        let at = (area.center_x(), area.center_y());
-        painter.label(at, area.w - 4.0, &item.label, style.centered().ink(color));
+        let style = if area.h >= LARGE_PILL_FROM_H { NAME } else { SHORT_NAME };
+        let at = area.center();
+        painter.label(at, area.w - TEXT_MARGINS, &item.label, style.centered().ink(color));
     });
 }
 
-/// Draws the API server as a wide bar, with its role beside its name if both fit in `text_w`. Returns
-/// the width that they take, which doesn't change when it stops.
+/// Draws the API server as a wide bar, with its role beside its name if both fit in `text_w`.
+/// Returns the width that they take, which doesn't change when it stops.
 pub fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, area: Area, text_w: f64) -> f64 {
     const GAP: f64 = 12.0;
 
@@ -106,6 +124,7 @@ pub fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, area: Area, text_w: f
         36.0.. => (T15.bold(), T13),
         _ => (NAME, T12),
     };
+
     let name_end = GAP + width_of(&item.label, style);
     let caption_end = |caption| name_end + GAP + width_of(caption, caption_style);
     let stopped = t!("plane-unplugged");

@@ -46,6 +46,10 @@ const SERVICE_RADIUS: f64 = 8.0;
 const GAP: f64 = 6.0;
 /// From this many nodes on, requests between two nodes take no special route.
 const ROUTES_MAX: usize = 13;
+/// The padding of a Service's card, without and with its icon.
+const TIGHT_PADDING: f64 = 6.0;
+const PADDING: f64 = 8.0;
+const CLIENTS_ICON: f64 = 24.0;
 
 /// The plan of the network.
 pub struct Network<'a> {
@@ -123,6 +127,7 @@ impl<'a> Network<'a> {
         let (clients, services) =
             area.below(y + self.dimensions.drop_h).split_left(self.clients_w, 0.0);
         let (count, mut services) = services.split_right(self.system_w, GAP);
+
         if let Some(system) = &self.system {
             let (count, _) = count.split_right(system.width(count.w).min(count.w), 0.0);
             system.draw(scene, Area { h: self.dimensions.service_h, ..count });
@@ -144,6 +149,7 @@ impl<'a> Network<'a> {
                 joints.push(uplink.points[0].0);
             }
         }
+
         if uplinks.len() < ROUTES_MAX {
             route_between_nodes(scene, &uplinks);
         }
@@ -166,8 +172,8 @@ impl<'a> Network<'a> {
         scene.painter().wire(&line, Look::Normal);
     }
 
-    /// Draws the Services below the line, because a Service belongs to no node. Returns the x of each
-    /// of their wires.
+    /// Draws the Services below the line, because a Service belongs to no node. Returns the x of
+    /// each of their wires.
     fn draw_services(
         &self,
         scene: &mut Scene,
@@ -202,14 +208,10 @@ impl<'a> Network<'a> {
             joints.push(connect(scene, service, (card.center_x(), grid.y), line_y, uplinks));
 
             let class = if priority(service) == 0 { "service dimmed" } else { "service" };
-            scene.item(
-                service,
-                [card.x, card.y, card.w, card.h, SERVICE_RADIUS],
-                class,
-                |painter| {
-                    draw_service(painter, service, card.local());
-                },
-            );
+            let bounds = [card.x, card.y, card.w, card.h, SERVICE_RADIUS];
+            scene.item(service, bounds, class, |painter| {
+                draw_service(painter, service, card.local())
+            });
         }
 
         let button = cards[positions - 1];
@@ -277,7 +279,7 @@ fn draw_clients(scene: &mut Scene, item: &Rc<Item>, area: Area) {
         let (icon, text) = area.split_left(CLIENTS_ICON_W, 2.0);
         let y = area.center_y();
         painter.rounded(area, CLIENTS_RADIUS, "hit");
-        painter.icon((icon.center_x(), y), 24.0, "k-client");
+        painter.icon((icon.center_x(), y), CLIENTS_ICON, "k-client");
 
         let has_rate = painter.label_if_fits((text.x, y + 7.5), text.w, &item.state.word, style);
         if has_rate {
@@ -299,7 +301,7 @@ fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
 
     let y = card.center_y();
     let name_w = width_of(&service.label, NAME);
-    let (icon, mut text) = card.inset(8.0).split_left(ICON, 6.0);
+    let (icon, mut text) = card.inset(PADDING).split_left(ICON, 6.0);
     let problem = &service.state.word;
     let is_two_lines = has_problem && name_w + DETAIL_GAP + width_of(problem, T12) > text.w;
 
@@ -307,7 +309,7 @@ fn draw_service(painter: &mut Painter, service: &Item, card: Area) {
     if width_of(&service.label, T12.bold()) <= text.w && !is_two_lines {
         painter.icon((icon.center_x(), y), ICON, "k-service");
     } else {
-        text = card.inset(6.0);
+        text = card.inset(TIGHT_PADDING);
     }
 
     if is_two_lines {

@@ -1,5 +1,5 @@
-//! What talks to the control plane from outside the cluster: kubectl, and the cloud provider with its
-//! load balancers.
+//! What talks to the control plane from outside the cluster: kubectl, and the cloud provider with
+//! its load balancers.
 
 use std::rc::Rc;
 
@@ -17,10 +17,23 @@ use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::width_of;
 
 const KUBECTL: &str = "client/kubectl";
+/// The size of kubectl beside the control plane, and above it.
 const KUBECTL_W: f64 = 54.0;
+const STACKED_KUBECTL_W: f64 = 84.0;
+const STACKED_KUBECTL_H: f64 = 22.0;
+const KUBECTL_RADIUS: f64 = 6.0;
+/// The cloud provider's share of the width beside the control plane, and its limits.
+const PROVIDER_W_SHARE: f64 = 0.18;
+const PROVIDER_W_MIN: f64 = 112.0;
+const PROVIDER_W_MAX: f64 = 200.0;
+const STACKED_PROVIDER_H: f64 = 46.0;
 /// The length of the arrow to the cloud provider.
 const ARROW_W: f64 = 16.0;
 const PADDING: f64 = 6.0;
+const GAP: f64 = 8.0;
+/// The share of the provider that its title gets, beside and above the load balancer.
+const TITLE_W_SHARE: f64 = 0.48;
+const TITLE_H_SHARE: f64 = 0.46;
 
 /// The places of the control plane and its neighbors.
 pub struct Places {
@@ -37,8 +50,11 @@ impl Places {
         let has_provider = board.root(Kind::Provider).is_some();
 
         if area.is_narrow() {
-            let (above, rest) = area.split_top(if has_provider { 46.0 } else { 22.0 }, 6.0);
-            let (kubectl, provider) = above.split_left(84.0, 8.0);
+            let (above, rest) = area.split_top(
+                if has_provider { STACKED_PROVIDER_H } else { STACKED_KUBECTL_H },
+                PADDING,
+            );
+            let (kubectl, provider) = above.split_left(STACKED_KUBECTL_W, GAP);
             return Places {
                 plane: Area { h: height, ..rest },
                 kubectl,
@@ -47,10 +63,14 @@ impl Places {
             };
         }
 
-        let (kubectl, rest) = Area { h: height, ..area }.split_left(KUBECTL_W, 8.0);
-        let (provider, plane) = match has_provider {
-            true => rest.split_right((area.w * 0.18).clamp(112.0, 200.0), ARROW_W),
-            false => (Area::default(), rest),
+        let (kubectl, rest) = Area { h: height, ..area }.split_left(KUBECTL_W, GAP);
+        let (provider, plane) = if has_provider {
+            rest.split_right(
+                (area.w * PROVIDER_W_SHARE).clamp(PROVIDER_W_MIN, PROVIDER_W_MAX),
+                ARROW_W,
+            )
+        } else {
+            (Area::default(), rest)
         };
         Places { plane, kubectl, provider, is_stacked: false }
     }
@@ -68,26 +88,29 @@ pub fn draw_kubectl(
     let Some(kubectl) = board.item(KUBECTL) else { return };
 
     let (area, points) = if places.is_stacked {
-        let area = places.kubectl.split_bottom(22.0, 0.0).0;
+        let area = places.kubectl.split_bottom(STACKED_KUBECTL_H, 0.0).0;
         let x = bar.x + 6.0;
         (area, vec![(x, area.bottom()), (x, bar.y + 2.0)])
     } else {
         // The labels of writes follow the wire, so it stays between the rows of text.
         let area = Area { h: bar.y - wire_h - places.kubectl.y, ..places.kubectl };
         let area = area.split_bottom(area.h.min(KUBECTL_W), 0.0).0;
-        let (x, y, end_x) = (area.center_x(), bar.y - wire_h / 2.0, bar.x + 16.0);
+        let x = area.center_x();
+        let y = bar.y - wire_h / 2.0;
+        let end_x = bar.x + 16.0;
         (area, vec![(x, area.bottom()), (x, y), (end_x, y), (end_x, bar.y)])
     };
     scene.way(KUBECTL, &api_server.key, &points, super::wire_class(runs(api_server)));
 
-    scene.item(kubectl, [area.x, area.y, area.w, area.h, 6.0], "client", |painter| {
+    scene.item(kubectl, [area.x, area.y, area.w, area.h, KUBECTL_RADIUS], "client", |painter| {
         let area = area.local();
-        painter.rounded(area, 6.0, "hit");
+        painter.rounded(area, KUBECTL_RADIUS, "hit");
         if places.is_stacked {
-            painter.icon((12.0, area.center_y()), 22.0, "k-client");
+            painter.icon((12.0, area.center_y()), STACKED_KUBECTL_H, "k-client");
+            const NAME_X: f64 = 27.0;
             return painter.label(
-                (27.0, area.center_y()),
-                area.w - 27.0,
+                (NAME_X, area.center_y()),
+                area.w - NAME_X,
                 &kubectl.label,
                 T13.bold(),
             );
@@ -96,23 +119,22 @@ pub fn draw_kubectl(
         let (name, above) = area.split_bottom(16.0, 0.0);
         let size = (above.h - 2.0).min(30.0);
         painter.icon((area.center_x(), name.y - size / 2.0), size, "k-client");
-        painter.label(
-            (area.center_x(), name.center_y()),
-            area.w,
-            &kubectl.label,
-            T13.bold().centered(),
-        );
+        let at = (area.center_x(), name.center_y());
+        painter.label(at, area.w, &kubectl.label, T13.bold().centered());
     });
 }
 
-/// Draws the cloud provider, and the arrow to it from the cloud controller manager. Returns where the
-/// wire from its load balancers starts, if one of them has an address.
+/// Draws the cloud provider, and the arrow to it from the cloud controller manager. Returns where
+/// the wire from its load balancers starts, if one of them has an address.
 pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Option<Point> {
     let provider = &board.root(Kind::Provider)?.item;
     let area = places.provider;
-    let divide = |area: Area| match places.is_stacked {
-        true => area.padded(PADDING, 4.0).split_left(area.w * 0.48, 4.0),
-        false => area.padded(PADDING, PADDING).split_top((area.h - 2.0 * PADDING) * 0.46, 2.0),
+    let divide = |area: Area| {
+        if places.is_stacked {
+            area.padded(PADDING, 4.0).split_left(area.w * TITLE_W_SHARE, 4.0)
+        } else {
+            area.padded(PADDING, PADDING).split_top((area.h - 2.0 * PADDING) * TITLE_H_SHARE, 2.0)
+        }
     };
 
     let balancers: Vec<&Rc<Item>> = children(board, Some(&provider.key), Kind::Object).collect();
@@ -120,9 +142,10 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
         painter.region(area, Look::Absent);
 
         let (title, rest) = divide(area);
-        let caption = match runs(provider) {
-            true => (t!("plane-provider-role"), T12.quiet()),
-            false => (t!("plane-unplugged"), T12.ink(Ink::Failed)),
+        let caption = if runs(provider) {
+            (t!("plane-provider-role"), T12.quiet())
+        } else {
+            (t!("plane-unplugged"), T12.ink(Ink::Failed))
         };
         draw_title(painter, title, "k-cloud", &provider.label, caption);
         if balancers.is_empty() {
@@ -131,9 +154,10 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
     });
     draw_cloud_arrow(scene, board, provider, places);
 
+    // One card stands for all load balancers, and shows one that has no address yet, if any.
     let (_, card) = divide(area);
     let is_pending = |balancer: &Item| balancer.state.mark == StatusIcon::Pending;
-    let shown = balancers.iter().find(|it| is_pending(it)).or(balancers.first())?;
+    let shown = balancers.iter().find(|balancer| is_pending(balancer)).or(balancers.first())?;
     scene.object(shown, card, PANEL_RADIUS, &mut |painter, card| {
         painter.panel(card, if is_pending(shown) { Look::Absent } else { Look::Normal });
 
@@ -146,7 +170,7 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
         draw_title(painter, card.inset(4.0), "k-load-balancer", &name, caption);
     });
 
-    balancers.iter().any(|it| !is_pending(it)).then_some((card.right(), card.center_y()))
+    balancers.iter().any(|balancer| !is_pending(balancer)).then_some(card.right_center())
 }
 
 fn draw_cloud_arrow(scene: &mut Scene, board: &Board, provider: &Item, places: &Places) {
@@ -155,9 +179,10 @@ fn draw_cloud_arrow(scene: &mut Scene, board: &Board, provider: &Item, places: &
     };
     let Some(from) = scene.figure(&manager.key).map(|figure| figure.area()) else { return };
 
-    let points = match places.is_stacked {
-        true => [(from.center_x(), from.y), (from.center_x(), places.provider.bottom())],
-        false => [(from.right(), from.center_y()), (places.provider.x, from.center_y())],
+    let points = if places.is_stacked {
+        [(from.center_x(), from.y), (from.center_x(), places.provider.bottom())]
+    } else {
+        [from.right_center(), (places.provider.x, from.center_y())]
     };
     let look = if runs(manager) && runs(provider) { Look::Normal } else { Look::Failed };
     scene.painter().arrow(&points, look);

@@ -1,5 +1,5 @@
-//! The control plane in the cluster diagram: a region with the name of its node, a row of components,
-//! and below them the API server with the unscheduled Pods.
+//! The control plane in the cluster diagram: a region with the name of its node, a row of
+//! components, and below them the API server with the unscheduled Pods.
 
 use std::rc::Rc;
 
@@ -32,6 +32,14 @@ const QUEUE_W_MIN: f64 = 150.0;
 /// The width of the region's title beside the components, and its height above them.
 const TITLE_W: f64 = 122.0;
 const TITLE_H: f64 = 20.0;
+const TITLE_GAP: f64 = 4.0;
+const TITLE_RADIUS: f64 = 6.0;
+/// The gap between the API server's caption and the unscheduled Pods.
+const QUEUE_GAP: f64 = 10.0;
+/// The space for kubectl's wire in a narrow pane, and the gap between components there.
+const KUBECTL_WIRE_W: f64 = 12.0;
+const NARROW_GAP: f64 = 4.0;
+const TITLE_ICON_MAX: f64 = 22.0;
 
 /// The drawn control plane.
 pub struct Plane<'a> {
@@ -66,11 +74,11 @@ pub fn draw<'a>(
     let (bar, above) = inner.split_bottom(api_server_h, wire_h);
     let caption_end = component::draw_api_server(scene, api_server, bar, bar.w - QUEUE_W_MIN);
     if let Some(queue) = board.root(Kind::Waiting) {
-        draw_queue(scene, board, &queue.item, bar.split_left(caption_end, 10.0).1);
+        draw_queue(scene, board, &queue.item, bar.split_left(caption_end, QUEUE_GAP).1);
     }
 
     // In a narrow pane, kubectl's wire passes on the left.
-    let (_, above) = above.split_left(if area.is_narrow() { 12.0 } else { 0.0 }, 0.0);
+    let (_, above) = above.split_left(if area.is_narrow() { KUBECTL_WIRE_W } else { 0.0 }, 0.0);
     let (row, top) = above.split_bottom(component_h, 0.0);
     let (title, row) = if has_title_above {
         (top.centered(top.w, TITLE_H), row)
@@ -78,7 +86,7 @@ pub fn draw<'a>(
         // A managed control plane has no node to name, so its title may give way.
         row.split_left(0.0, 0.0)
     } else {
-        row.split_left(TITLE_W, 4.0)
+        row.split_left(TITLE_W, TITLE_GAP)
     };
     draw_title(scene, board, &nodes, title);
     draw_components(scene, board, api_server, row, dimensions);
@@ -98,20 +106,30 @@ fn draw_title(scene: &mut Scene, board: &Board, nodes: &[&Rc<Item>], area: Area)
         let status = node::problem(only);
         let caption = status.unwrap_or(("Node", Ink::Quiet));
         let area = Area { w: area.w.min(CAPTIONED_W), ..area };
-        return scene.item(only, [area.x, area.y, area.w, area.h, 6.0], "node", |painter| {
-            draw_caption(painter, area.local(), &only.label, caption, node::glyph(only));
-        });
+        return scene.item(
+            only,
+            [area.x, area.y, area.w, area.h, TITLE_RADIUS],
+            "node",
+            |painter| {
+                draw_caption(painter, area.local(), &only.label, caption, node::glyph(only));
+            },
+        );
     }
-    let Some(plane) = board.item(CONTROL_PLANE).filter(|_| area.w > 0.0) else { return };
+    if area.w <= 0.0 {
+        return;
+    }
+    let Some(plane) = board.item(CONTROL_PLANE) else { return };
 
     let is_managed = nodes.is_empty() && board.root(Kind::Provider).is_some();
     let caption = if is_managed { t!("plane-managed") } else { "" };
-    let (name, icons) = match area.h > TITLE_H {
-        _ if nodes.is_empty() => (Area { w: area.w.min(CAPTIONED_W), ..area }, Area::default()),
-        true => area.split_top(area.h / 2.0, 0.0),
-        false => area.split_left(TITLE_W, 4.0),
+    let (name, icons) = if nodes.is_empty() {
+        (Area { w: area.w.min(CAPTIONED_W), ..area }, Area::default())
+    } else if area.h > TITLE_H {
+        area.split_top(area.h / 2.0, 0.0)
+    } else {
+        area.split_left(TITLE_W, TITLE_GAP)
     };
-    scene.item(plane, [name.x, name.y, name.w, name.h, 6.0], "node", |painter| {
+    scene.item(plane, [name.x, name.y, name.w, name.h, TITLE_RADIUS], "node", |painter| {
         draw_caption(painter, name.local(), &plane.label, (caption, Ink::Quiet), "k-part".into());
     });
 
@@ -134,22 +152,19 @@ fn draw_caption(
     (caption, color): (&str, Ink),
     glyph: String,
 ) {
-    let size = (area.h - 4.0).min(22.0);
+    let size = (area.h - 4.0).min(TITLE_ICON_MAX);
     let (icon, text) = area.split_left(size + 4.0, 5.0);
     let y = area.center_y();
-    painter.rounded(area, 6.0, "hit");
+    painter.rounded(area, TITLE_RADIUS, "hit");
     painter.glyph(glyph, icon.right() - size, y - size / 2.0, size);
 
     let style = T12.ink(color);
     if area.h > TITLE_H + 6.0 && !caption.is_empty() {
         let has_caption = painter.label_if_fits((text.x, y - 8.0), text.w, caption, style);
-        return painter.name(
-            (text.x, if has_caption { y + 7.0 } else { y }),
-            text.w,
-            name,
-            T13.bold(),
-        );
+        let name_y = if has_caption { y + 7.0 } else { y };
+        return painter.name((text.x, name_y), text.w, name, T13.bold());
     }
+
     let (_, beside) = text.split_left(width_of(name, T13.bold()), 8.0);
     painter.name((text.x, y), text.w, name, T13.bold());
     painter.label_if_fits((beside.x, y), beside.w, caption, style);
@@ -165,7 +180,7 @@ fn draw_components(
 ) {
     let components: Vec<&Rc<Item>> =
         ORDER.iter().flat_map(|kind| children(board, None, *kind)).collect();
-    let gap = if row.is_narrow() { 4.0 } else { dimensions.padding };
+    let gap = if row.is_narrow() { NARROW_GAP } else { dimensions.padding };
 
     let widths = |naming| components.iter().map(move |item| component::width(item, naming));
     let spare_w = |naming| row.w + gap - widths(naming).map(|w| w + gap).sum::<f64>();
@@ -193,7 +208,8 @@ fn draw_components(
 
 /// Draws the wire from a component to the API server, or a pulled plug if either is stopped.
 fn draw_wire(scene: &mut Scene, item: &Item, api_server: &Item, area: Area, length: f64) {
-    let (x, top) = (area.center_x(), area.bottom());
+    let x = area.center_x();
+    let top = area.bottom();
     let points = [(x, top), (x, top + length)];
     scene.route_only(&item.key, &api_server.key, &points);
 
@@ -209,10 +225,17 @@ fn draw_wire(scene: &mut Scene, item: &Item, api_server: &Item, area: Area, leng
 
 /// Draws a plug that hangs from `top`, pulled out of its socket at `socket`.
 fn draw_plug(painter: &mut Painter, x: f64, top: f64, socket: f64) {
-    let y = top + (socket - top - 14.0) * 0.6 + 1.0;
+    /// The height of the plug with its pins and the socket.
+    const PARTS_H: f64 = 14.0;
+    /// The share of the remaining height that the cord takes.
+    const CORD_SHARE: f64 = 0.6;
+
+    let y = top + (socket - top - PARTS_H) * CORD_SHARE + 1.0;
+    let plug = format!("M{} {}h14v4h-14zm3.5 4v3m7 -3v3", n(x - 7.0), n(y));
+    let outlet = format!("M{} {}h18", n(x - 9.0), n(socket - 1.0));
     painter.down(x, top, y, "wire flush");
-    painter.path(format!("M{} {}h14v4h-14zm3.5 4v3m7 -3v3", n(x - 7.0), n(y)), "plug");
-    painter.path(format!("M{} {}h18", n(x - 9.0), n(socket - 1.0)), "plug");
+    painter.path(plug, "plug");
+    painter.path(outlet, "plug");
 }
 
 /// Draws the unscheduled Pods on the API server, where they exist only as objects.

@@ -10,7 +10,7 @@ use crate::diagrams::fitting::Slots;
 use crate::scene::{LinkTarget, Scene};
 use crate::shapes::{is_muted, is_system};
 use crate::style::{T12, T13, TextStyle};
-use crate::text::width_of;
+use crate::text::{ROUNDING, width_of};
 
 /// The height of a line with a count.
 pub const COUNT_H: f64 = 20.0;
@@ -43,8 +43,9 @@ impl<'a> SystemFilter<'a> {
 
     /// Returns whether an object is left to a count, unless the user has asked for all.
     pub fn is_countable(self, item: &Item) -> bool {
-        let is_asked_for =
-            self.subject.is_some_and(|it| it.kind == item.kind && it.namespace == item.namespace);
+        let is_asked_for = self.subject.is_some_and(|subject| {
+            subject.kind == item.kind && subject.namespace == item.namespace
+        });
         is_muted(item) && !is_asked_for
     }
 
@@ -76,7 +77,8 @@ impl SystemCount<'_> {
         let at = (link.x + PADDING, link.center_y());
         scene.painter().label(at, link.w - 2.0 * PADDING, &text, style);
 
-        let (key, name) = self.node.map(|it| (it.key.clone(), it.name.clone())).unwrap_or_default();
+        let (key, name) =
+            self.node.map(|node| (node.key.clone(), node.name.clone())).unwrap_or_default();
         let label = match self.node {
             Some(_) => t!("plane-system-on-node", text = self.full_text(), node = name.as_str()),
             None => self.full_text(),
@@ -88,7 +90,9 @@ impl SystemCount<'_> {
             let listing = Listing { kind: kind.into(), filter: name, ..Listing::default() };
             let hidden = self.objects.len() as u32;
             scene.caption_counts.push(Overflow { hidden, failing: 0, listing });
-            scene.counted_in.push((link, self.objects.iter().map(|it| it.key.clone()).collect()));
+            scene
+                .counted_in
+                .push((link, self.objects.iter().map(|item| item.key.clone()).collect()));
         }
     }
 
@@ -103,7 +107,7 @@ impl SystemCount<'_> {
 
     fn text(&self, w_max: f64) -> (String, TextStyle) {
         let full = self.full_text();
-        let fits = |style: &TextStyle| width_of(&full, *style) + 2.0 * PADDING <= w_max + 0.01;
+        let fits = |style: &TextStyle| width_of(&full, *style) + 2.0 * PADDING <= w_max + ROUNDING;
         match [T13.quiet(), T12.quiet()].into_iter().find(fits) {
             Some(style) => (full, style),
             None if self.are_drawn => (t!("plane-system-hide").into(), T12.quiet()),

@@ -1,4 +1,5 @@
-//! The open Pod of the ConfigMap and Secret diagrams: its containers, with their files and variables.
+//! The open Pod of the ConfigMap and Secret diagrams: its containers, with their files and
+//! variables.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -13,9 +14,9 @@ use crate::board::Board;
 use crate::diagrams::area::{children, model};
 use crate::diagrams::overflow::left_out;
 use crate::diagrams::severity;
-use crate::painter::Painter;
+use crate::painter::{Painter, Shape};
 use crate::scene::Scene;
-use crate::shapes::{Look, PillStyle};
+use crate::shapes::{INNER_RADIUS, Look, PillStyle};
 use crate::style::{Ink, T12, T13, T14, T15, T20, T24, TextStyle};
 use crate::text::{fitting_style, width_of};
 
@@ -26,6 +27,23 @@ const ROW_H_MAX: f64 = 96.0;
 const ROW_H_ROOMY: f64 = 52.0;
 /// The space around a container's rows.
 const PADDING: f64 = 7.0;
+/// From this height, the Pod has larger titles.
+const ROOMY_FROM_H: f64 = 260.0;
+/// The share of a row that a long name leaves to its value, and the gap between them.
+const VALUE_SHARE_MAX: f64 = 0.45;
+const VALUE_GAP: f64 = 10.0;
+
+/// The sizes of the open Pod.
+#[derive(Clone, Copy)]
+struct PodSize {
+    /// The height of the row with the Pod's name, and of that with a container's.
+    head_h: f64,
+    title_h: f64,
+    margin: f64,
+}
+
+const ROOMY: PodSize = PodSize { head_h: 54.0, title_h: 44.0, margin: 14.0 };
+const COMPACT: PodSize = PodSize { head_h: 42.0, title_h: 34.0, margin: 9.0 };
 
 /// A container with the files and variables that are drawn in it.
 struct Group<'a> {
@@ -53,8 +71,9 @@ pub fn draw<'a>(
     area: Area,
     names_delivery: bool,
 ) -> Vec<Placed<'a>> {
-    let is_roomy = area.h >= 260.0;
-    let (head_h, title_h, margin) = if is_roomy { (54.0, 44.0, 14.0) } else { (42.0, 34.0, 9.0) };
+    let is_roomy = area.h >= ROOMY_FROM_H;
+    let size = if is_roomy { ROOMY } else { COMPACT };
+    let PodSize { head_h, title_h, margin } = size;
     let body = scene.open_pod(pod, area, head_h, PillStyle::default()).inset(margin);
     let body = Area { h: body.h - margin, ..body };
 
@@ -69,24 +88,23 @@ pub fn draw<'a>(
 
     let count: usize = groups.iter().map(|group| group.rows.len()).sum();
     let row_h = (body.h + GAP - groups.len() as f64 * frame_h) / count.max(1) as f64 - GAP;
-    let heights: Vec<f64> =
-        groups.iter().map(|it| frame_h - GAP + it.rows.len() as f64 * (row_h + GAP)).collect();
+    let heights: Vec<f64> = groups
+        .iter()
+        .map(|group| frame_h - GAP + group.rows.len() as f64 * (row_h + GAP))
+        .collect();
 
     let mut placed = Vec::new();
     for (group, area) in groups.iter().zip(body.rows(&heights, GAP)) {
-        scene.object(group.container, area, 9.0, &mut |painter, local| {
+        scene.object(group.container, area, INNER_RADIUS, &mut |painter, local| {
             painter.inner_box(local, Look::Normal);
-            painter.container_row(
-                Area { h: title_h, ..local.inset(PADDING + 2.0) },
-                group.container,
-                "Container",
-            );
+            let title = Area { h: title_h, ..local.inset(PADDING + 2.0) };
+            painter.container_row(title, group.container, "Container");
         });
 
         let space = Area { h: area.h - frame_h, ..area.inset(PADDING).below(area.y + title_h) };
         let space = space.centered(space.w, group.rows.len() as f64 * (ROW_H_MAX + GAP));
         for (row, area) in group.rows.iter().zip(space.rows(&vec![1.0; group.rows.len()], GAP)) {
-            scene.object(row, area, 9.0, &mut |painter, local| {
+            scene.object(row, area, INNER_RADIUS, &mut |painter, local| {
                 draw_row(painter, local, row, names_delivery)
             });
             scene.painter().shows_of(area, &pod.key, &model!(row, ConfigReference).path);
@@ -94,27 +112,43 @@ pub fn draw<'a>(
         }
     }
 
-    // The count goes between the Pod's name and its knob.
     let mut rows = all.iter().flat_map(|group| &group.rows).copied();
     let hidden = left_out(scene, &mut rows, source.omitted_references.clone());
-    let w = if area.w >= 420.0 { 96.0 } else { 44.0 };
-    let count_area =
-        Area { x: area.right() - 50.0 - w, y: area.y + head_h / 2.0 - 12.0, w, h: 24.0 };
-    let name_right = scene.figure(&pod.key).map_or(0.0, |figure| {
-        figure
-            .shapes
-            .iter()
-            .filter_map(|shape| shape.text_box())
-            .fold(0.0, |right, text| text[2].max(right))
-    });
-    if area.x + name_right < count_area.x {
-        scene.count_context(count_area, hidden);
-    } else if let Some(last) = groups.first().and_then(|group| scene.figure(&group.container.key)) {
-        let beside_knob =
-            Area { x: last.x + last.w - 88.0, y: last.y + title_h / 2.0 - 12.0, w: 44.0, h: 24.0 };
-        scene.count_context(beside_knob, hidden);
+    if let Some(place) = count_place(scene, pod, groups.first(), area, size) {
+        scene.count_context(place, hidden);
     }
     placed
+}
+
+/// Returns where the hidden rows are counted: between the Pod's name and its knob, or else beside
+/// the first container's knob.
+fn count_place(
+    scene: &Scene,
+    pod: &Item,
+    first: Option<&Group<'_>>,
+    area: Area,
+    size: PodSize,
+) -> Option<Area> {
+    const H: f64 = 24.0;
+    const SHORT_W: f64 = 44.0;
+    const LONG_W: f64 = 96.0;
+    const LONG_FROM_W: f64 = 420.0;
+    const POD_KNOB_W: f64 = 50.0;
+    const CONTAINER_KNOB_W: f64 = 44.0;
+
+    let w = if area.w >= LONG_FROM_W { LONG_W } else { SHORT_W };
+    let in_head =
+        Area { x: area.right() - POD_KNOB_W - w, y: area.y + size.head_h / 2.0 - H / 2.0, w, h: H };
+    let shapes = scene.figure(&pod.key).into_iter().flat_map(|figure| &figure.shapes);
+    let name_right =
+        shapes.filter_map(Shape::text_box).map(|[_, _, right, _]| right).fold(0.0, f64::max);
+    if area.x + name_right < in_head.x {
+        return Some(in_head);
+    }
+
+    let container = scene.figure(&first?.container.key)?.area();
+    let x = container.right() - (CONTAINER_KNOB_W + SHORT_W);
+    Some(Area { x, y: container.y + size.title_h / 2.0 - H / 2.0, w: SHORT_W, h: H })
 }
 
 /// Returns the rows that fit a height, in their order. Those with a problem or a change come first.
@@ -151,27 +185,28 @@ fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool)
         mark => Look::of_problem(mark),
     };
     match look {
-        Look::Normal => painter.rounded(area, 9.0, "shape-panel"),
+        Look::Normal => painter.rounded(area, INNER_RADIUS, "shape-panel"),
         _ => painter.inner_box(area, look),
     }
 
     let is_roomy = area.h >= ROW_H_ROOMY;
     let text = draw_icon(painter, area, model.delivery);
     let offset = if is_roomy { 11.0 } else { 7.5 };
-    let (top, bottom) = (area.center_y() - offset, area.center_y() + offset);
+    let top = area.center_y() - offset;
+    let bottom = area.center_y() + offset;
 
     let name_styles: &[TextStyle] = if is_roomy {
         &[T15.mono().bold(), T13.mono().bold(), T12.mono().bold()]
     } else {
         &[T13.mono().bold(), T12.mono().bold()]
     };
-    let value_w = width_of(&model.value, T13.bold()).min(text.w * 0.45);
-    let name_style = fitting_style(&row.label, text.w - value_w - 10.0, name_styles);
-    let name_w = width_of(&row.label, name_style).min(text.w - value_w - 10.0);
+    let value_w = width_of(&model.value, T13.bold()).min(text.w * VALUE_SHARE_MAX);
+    let name_style = fitting_style(&row.label, text.w - value_w - VALUE_GAP, name_styles);
+    let name_w = width_of(&row.label, name_style).min(text.w - value_w - VALUE_GAP);
     painter.name((text.x, top), name_w, &row.label, name_style);
 
     let color = if look == Look::Normal { Ink::Normal } else { look.ink() };
-    let value_w = text.w - name_w - 10.0;
+    let value_w = text.w - name_w - VALUE_GAP;
     let value_styles: &[TextStyle] = if is_roomy {
         &[T20.bold().right(), T15.bold().right(), T13.bold().right()]
     } else {
@@ -192,23 +227,20 @@ fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool)
     let delivery = delivery_caption(model.delivery);
     let captions =
         if names_delivery { [&format!("{kind} · {delivery}"), delivery] } else { [kind, ""] };
-    let _ = captions.iter().any(|it| {
-        painter.label_if_fits((text.x, bottom + 0.5), text.w - status_w - 8.0, it, T12.quiet())
-    });
+    painter.first_label((text.x, bottom + 0.5), text.w - status_w - 8.0, &captions, T12.quiet());
 }
 
 /// Draws the icon of a file or a variable at the start of a row. Returns the space for text.
 fn draw_icon(painter: &mut Painter, area: Area, delivery: Delivery) -> Area {
-    let size = if area.h >= ROW_H_ROOMY && area.w >= 320.0 { 24.0 } else { 16.0 };
+    const LARGE_FROM_W: f64 = 320.0;
+
+    let is_large = area.h >= ROW_H_ROOMY && area.w >= LARGE_FROM_W;
+    let (size, style) = if is_large { (24.0, T24) } else { (16.0, T15) };
     let (icon, text) = area.inset(size / 2.0).split_left(size, size / 3.0);
-    let center = (icon.center_x(), icon.center_y());
+    let center = icon.center();
+
     match delivery {
-        Delivery::Variable => painter.label(
-            center,
-            size,
-            "$",
-            if size > 16.0 { T24.mono().centered() } else { T15.mono().centered() },
-        ),
+        Delivery::Variable => painter.label(center, size, "$", style.mono().centered()),
         _ => painter.icon(center, size, "k-file"),
     }
     text
@@ -216,8 +248,13 @@ fn draw_icon(painter: &mut Painter, area: Area, delivery: Delivery) -> Area {
 
 /// Draws a dashed Pod with the two ways to read an object that no Pod uses yet. It has no rows.
 pub fn draw_placeholder<'a>(painter: &mut Painter, area: Area) -> Vec<Placed<'a>> {
-    painter.raised(area, 26.0, Look::Absent);
-    let (title, rest) = area.padded(14.0, 12.0).centered(area.w, 230.0).split_top(30.0, 6.0);
+    const RADIUS: f64 = 26.0;
+    const CONTENT_H_MAX: f64 = 230.0;
+    const TITLE_H: f64 = 30.0;
+
+    let content = area.padded(14.0, 12.0).centered(area.w, CONTENT_H_MAX);
+    let (title, rest) = content.split_top(TITLE_H, 6.0);
+    painter.raised(area, RADIUS, Look::Absent);
     painter.paragraph(title, t!("config-label-no-pod"), T15.bold().quiet());
 
     let ways = [

@@ -15,13 +15,16 @@ use crate::diagrams::fitting::cut;
 use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{CONTROL_H, ChipFill, Control, Heading, Look, PANEL_RADIUS};
+use crate::shapes::{CONTROL_H, ChipFill, Control, Heading, KNOB_RADIUS, Look, PANEL_RADIUS};
 use crate::style::{T12, T13, T15, TextStyle};
 use crate::text::width_of;
 
 const PADDING: f64 = 12.0;
 const GAP: f64 = 4.0;
 const TITLE_H: f64 = 50.0;
+/// From this height of the card, its title is larger.
+const ROOMY_FROM_H: f64 = 300.0;
+const ROOMY_TITLE_H: f64 = 68.0;
 /// The heights of a key: with two small lines, with a chip, and with the lines of its value.
 const ROW_H_MIN: f64 = 34.0;
 const ROW_H_CHIP: f64 = NAME_H + CONTROL_H;
@@ -30,6 +33,13 @@ const ROW_H_LINES: f64 = 84.0;
 const NAME_H: f64 = 19.0;
 const LINE_H: f64 = 15.0;
 const COUNT_H: f64 = 24.0;
+const COUNT_W: f64 = 110.0;
+const KEY_RADIUS: f64 = 8.0;
+/// The space inside the box of a value.
+const VALUE_PADDING_X: f64 = 8.0;
+const VALUE_PADDING_Y: f64 = 6.0;
+/// The size of the corner that the knob takes in a value with several lines.
+const KNOB_CORNER: f64 = 36.0;
 /// The height of the note that a Secret isn't encrypted.
 const NOTE_H: f64 = 36.0;
 const CODE: TextStyle = T12.mono();
@@ -49,11 +59,13 @@ pub fn draw<'a>(
     card: Area,
 ) -> Vec<Placed<'a>> {
     let source = model!(head, ConfigSource);
-    let title_h = if card.h >= 300.0 { TITLE_H + 18.0 } else { TITLE_H };
+    let title_h = if card.h >= ROOMY_FROM_H { ROOMY_TITLE_H } else { TITLE_H };
     let mut space = Area {
         h: card.h - title_h - GAP - PADDING,
         ..card.inset(PADDING).below(card.y + title_h + GAP)
     };
+
+    // The note appears only if it costs no key its chip.
     let spare_h = space.h - keys.len() as f64 * (ROW_H_CHIP + 2.0 * GAP);
     let has_note = head.kind == Kind::Secret && !source.is_missing && spare_h >= NOTE_H;
     space.h -= if has_note { NOTE_H } else { 0.0 };
@@ -77,11 +89,8 @@ pub fn draw<'a>(
         } else if keys.is_empty() {
             painter.paragraph(rest, t!("config-label-no-keys"), T13.quiet());
         } else if has_note {
-            painter.paragraph(
-                rest.split_bottom(NOTE_H + 8.0, 0.0).0,
-                t!("config-label-secret-note"),
-                T12.quiet(),
-            );
+            let (note, _) = rest.split_bottom(NOTE_H + 8.0, 0.0);
+            painter.paragraph(note, t!("config-label-secret-note"), T12.quiet());
         }
     });
     scene.offer_choices(board, head, &head.label);
@@ -96,13 +105,13 @@ pub fn draw<'a>(
             cut(&mut slots, count_fitting(space.h, ROW_H_MIN, GAP), &|key| interest(board, key));
         shown.retain(|key| !hidden.contains(key));
         omitted.hidden += hidden.len() as u32;
-        scene.count_context(count.centered(110.0, COUNT_H), omitted);
+        scene.count_context(count.centered(COUNT_W, COUNT_H), omitted);
     }
 
     let is_only = shown.len() == 1;
     let place = |(key, area): Placed<'a>| {
         let mut value = area;
-        scene.object(key, area, 8.0, &mut |painter, local| {
+        scene.object(key, area, KEY_RADIUS, &mut |painter, local| {
             value = draw_key(painter, local, key, is_only).moved(area.x, area.y);
             painter.shows_of(local, &head.key, &format!("data[{}]", key.name));
         });
@@ -142,15 +151,21 @@ fn draw_key(painter: &mut Painter, area: Area, key: &Item, is_only: bool) -> Are
     if area.h < ROW_H_CHIP {
         painter.inner_box(area, if model.is_changed { Look::Selected } else { Look::Normal });
         let (knob, text) = area.split_right(if handle.is_some() { 32.0 } else { 6.0 }, 0.0);
-        let (x, y, w) = (text.x + 8.0, text.center_y(), text.w - 8.0);
+        let x = text.x + VALUE_PADDING_X;
+        let y = text.center_y();
+        let w = text.w - VALUE_PADDING_X;
         painter.name((x, y - 7.5), w, &key.label, T12.mono().quiet());
         painter.label((x, y + 7.5), w, &model.value, T12.mono().bold());
         painter.knob((knob.center_x() - 1.0, y), 12.0, handle);
         return area;
     }
 
-    let visible = count_fitting(area.h - NAME_H - 12.0, LINE_H, 0.0).min(model.lines.len());
-    let all_fit = model.lines[..visible].iter().all(|line| width_of(line, CODE) <= area.w - 16.0);
+    // Several values with cut lines would be hard to read, so those stay on one line.
+    let visible =
+        count_fitting(area.h - NAME_H - 2.0 * VALUE_PADDING_Y, LINE_H, 0.0).min(model.lines.len());
+    let all_fit = model.lines[..visible]
+        .iter()
+        .all(|line| width_of(line, CODE) <= area.w - 2.0 * VALUE_PADDING_X);
     let has_lines = visible > 0 && area.h >= ROW_H_LINES && (all_fit || is_only);
     let content = if has_lines {
         area
@@ -166,16 +181,16 @@ fn draw_key(painter: &mut Painter, area: Area, key: &Item, is_only: bool) -> Are
         "" => String::new(),
         was => t!("config-label-was", value = was),
     };
-    painter.label_if_fits(
-        (title.right() - 2.0, y),
-        title.w - width_of(&key.label, T13.mono()) - 14.0,
-        &note,
-        T12.quiet().right(),
-    );
+    let note_w = title.w - width_of(&key.label, T13.mono()) - 14.0;
+    painter.label_if_fits((title.right() - 2.0, y), note_w, &note, T12.quiet().right());
 
     if has_lines {
         draw_lines(painter, value, &model, visible);
-        painter.knob((value.right() - 18.0, value.y + 18.0), 14.0, handle);
+        painter.knob(
+            (value.right() - KNOB_CORNER / 2.0, value.y + KNOB_CORNER / 2.0),
+            KNOB_RADIUS,
+            handle,
+        );
     } else {
         let fill = if model.is_changed { ChipFill::Solid } else { ChipFill::Plain };
         painter.control(value, &Control::Chip { text: model.value.clone(), fill, handle });
@@ -191,8 +206,13 @@ fn draw_lines(painter: &mut Painter, area: Area, model: &ConfigKey, count: usize
 
     for (at, line) in model.lines.iter().take(count).enumerate() {
         let text = line.trim_start();
-        let x = area.x + 8.0 + width_of(&line[..line.len() - text.len()], CODE);
-        let right = area.right() - if at < BESIDE_KNOB { 36.0 } else { 8.0 };
-        painter.label((x, area.y + 6.0 + (at as f64 + 0.5) * LINE_H), right - x, text, CODE);
+        let x = area.x + VALUE_PADDING_X + width_of(&line[..line.len() - text.len()], CODE);
+        let right = area.right() - if at < BESIDE_KNOB { KNOB_CORNER } else { VALUE_PADDING_X };
+        painter.label(
+            (x, area.y + VALUE_PADDING_Y + (at as f64 + 0.5) * LINE_H),
+            right - x,
+            text,
+            CODE,
+        );
     }
 }

@@ -18,7 +18,13 @@ const LABEL: TextStyle = T14.bold().centered();
 const RAIL_INSET: f64 = 11.0;
 const END_INSET: f64 = 14.0;
 /// The size of the button that counts older Jobs.
-const BUTTON: (f64, f64) = (66.0, 24.0);
+const BUTTON_W: f64 = 66.0;
+const BUTTON_H: f64 = 24.0;
+/// How far a tick reaches to each side of the line.
+const TICK_REACH: f64 = 4.0;
+const NOW_RADIUS: f64 = 6.0;
+/// With more runs than this, those that are only counted are no loss.
+const RUNS_MIN: usize = 3;
 
 /// The dark panel with the axis.
 pub struct Timeline {
@@ -29,10 +35,16 @@ pub struct Timeline {
 impl Timeline {
     /// Takes the panel from the top or the left of an area. Returns it and the area of the regions.
     pub fn split(area: Area, is_vertical: bool) -> (Timeline, Area) {
-        let (panel, body) = match is_vertical {
-            true => area.split_left(72.0, 14.0),
-            false if area.h >= 240.0 => area.split_top(42.0, 18.0),
-            false => area.split_top(36.0, 12.0),
+        const VERTICAL_W: f64 = 72.0;
+        const ROOMY_FROM_H: f64 = 240.0;
+
+        // The gap is the length of the arrows to the regions.
+        let (panel, body) = if is_vertical {
+            area.split_left(VERTICAL_W, 14.0)
+        } else if area.h >= ROOMY_FROM_H {
+            area.split_top(42.0, 18.0)
+        } else {
+            area.split_top(36.0, 12.0)
         };
         (Timeline { panel, is_vertical }, body)
     }
@@ -45,11 +57,12 @@ impl Timeline {
         runs: &[(Run<'_>, Area)],
         hidden: Overflow,
     ) {
-        let (start, end) = match self.is_vertical {
-            true => (self.panel.y, self.panel.bottom() - END_INSET),
-            false => (self.panel.x, self.panel.right() - END_INSET),
+        let (start, end) = if self.is_vertical {
+            (self.panel.y, self.panel.bottom() - END_INSET)
+        } else {
+            (self.panel.x, self.panel.right() - END_INSET)
         };
-        let button_length = if self.is_vertical { BUTTON.1 } else { BUTTON.0 };
+        let button_length = if self.is_vertical { BUTTON_H } else { BUTTON_W };
         let start = start + END_INSET + if hidden.hidden > 0 { button_length } else { 0.0 };
 
         let ticks: Vec<f64> =
@@ -65,26 +78,24 @@ impl Timeline {
         }
 
         let (x, y) = self.on_rail(now, 0.0);
-        scene.painter().circle(x, y, 6.0, "time-now");
+        scene.painter().circle(x, y, NOW_RADIUS, "time-now");
+
+        // The word for the present appears only where it covers no run's time.
         let label = t!("shared-label-now");
         let is_clear = |((run, _), tick): (&(Run<'_>, Area), &f64)| {
             (tick - now).abs() >= self.half_length(&self.label(*run)) + self.half_length(label)
         };
         if runs.iter().zip(&ticks).all(is_clear) && now >= start + self.half_length(label) {
-            scene.painter().label(
-                self.label_at(now),
-                60.0,
-                label,
-                T12.centered().ink(Ink::OnTimeQuiet),
-            );
+            let style = T12.centered().ink(Ink::OnTimeQuiet);
+            scene.painter().label(self.label_at(now), 60.0, label, style);
         }
 
         // Old Jobs are no reason to draw everything else smaller.
         let folding = scene.folding;
-        let inset =
-            if self.is_vertical { (3.0, 6.0) } else { (6.0, (self.panel.h - BUTTON.1) / 2.0) };
-        scene.more([self.panel.x + inset.0, self.panel.y + inset.1, BUTTON.0, BUTTON.1], hidden);
-        if runs.len() > 3 {
+        let (dx, dy) =
+            if self.is_vertical { (3.0, 6.0) } else { (6.0, (self.panel.h - BUTTON_H) / 2.0) };
+        scene.more([self.panel.x + dx, self.panel.y + dy, BUTTON_W, BUTTON_H], hidden);
+        if runs.len() > RUNS_MIN {
             scene.folding = folding;
         }
     }
@@ -97,11 +108,12 @@ impl Timeline {
 
     fn draw_tick(&self, scene: &mut Scene, run: Run<'_>, area: Area, tick: f64) {
         let painter = scene.painter();
-        let (line, color) = match run.is_upcoming() {
-            true => ("time-future", Ink::OnTimeQuiet),
-            false => ("time-past", Ink::OnTimeAccent),
+        let (line, color) = if run.is_upcoming() {
+            ("time-future", Ink::OnTimeQuiet)
+        } else {
+            ("time-past", Ink::OnTimeAccent)
         };
-        painter.line(&[self.on_rail(tick, -4.0), self.on_rail(tick, 4.0)], line);
+        painter.line(&[self.on_rail(tick, -TICK_REACH), self.on_rail(tick, TICK_REACH)], line);
         painter.label(self.label_at(tick), f64::MAX, &self.label(run), LABEL.ink(color));
 
         let region = if self.is_vertical { (area.x, tick) } else { (tick, area.y) };
@@ -130,16 +142,18 @@ impl Timeline {
 
     /// Returns the point at a position along the axis, moved by `offset` toward the regions.
     fn on_rail(&self, position: f64, offset: f64) -> Point {
-        match self.is_vertical {
-            true => (self.panel.right() - RAIL_INSET + offset, position),
-            false => (position, self.panel.bottom() - RAIL_INSET + offset),
+        if self.is_vertical {
+            (self.panel.right() - RAIL_INSET + offset, position)
+        } else {
+            (position, self.panel.bottom() - RAIL_INSET + offset)
         }
     }
 
     fn label_at(&self, position: f64) -> Point {
-        match self.is_vertical {
-            true => (self.panel.x + (self.panel.w - RAIL_INSET) / 2.0 - 2.0, position),
-            false => (position, self.panel.y + (self.panel.h - RAIL_INSET) / 2.0 - 1.0),
+        if self.is_vertical {
+            (self.panel.x + (self.panel.w - RAIL_INSET) / 2.0 - 2.0, position)
+        } else {
+            (position, self.panel.y + (self.panel.h - RAIL_INSET) / 2.0 - 1.0)
         }
     }
 }

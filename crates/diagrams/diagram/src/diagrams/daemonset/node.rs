@@ -1,5 +1,5 @@
-//! Draws one node of the DaemonSet diagram: its daemon Pod or the reason that it has none, its other
-//! Pods, and its name and labels.
+//! Draws one node of the DaemonSet diagram: its daemon Pod or the reason that it has none, its
+//! other Pods, and its name and labels.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -16,23 +16,41 @@ use crate::diagrams::severity;
 use crate::goals::is_outline;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{CONTROL_H, ChipFill, Control, Look, PillStyle, REGION_RADIUS, pill_width};
+use crate::shapes::{
+    CONTROL_H, ChipFill, Control, Look, PillStyle, REGION_RADIUS, STATUS_PILL_H, pill_width,
+};
 use crate::style::{T12, T13, T14, T15, T18};
 use crate::text::width_of;
 
 /// From this height, a node's labels have their own row.
 pub const TALL_FROM_H: f64 = 132.0;
+/// From these heights, its name has a chip beside it, and a higher row.
+pub const MEDIUM_FROM_H: f64 = 84.0;
+pub const LOW_FROM_H: f64 = 68.0;
 const PILL_W_MAX: f64 = 300.0;
+const PILL_H_MIN: f64 = 48.0;
+const PILL_H_MAX: f64 = 68.0;
+/// Within those limits, a pill takes this share of the height, and keeps this ratio of its sides.
+const PILL_H_SHARE: f64 = 0.4;
+const PILL_ASPECT_MIN: f64 = 3.4;
+const DELETED_PILL_W_MAX: f64 = 200.0;
+const PILL_W_STEP: f64 = 6.0;
 /// The height of the lowest pill that has a status line, and the width of its knob.
-const LOW_PILL_H: f64 = 36.0;
+const LOW_PILL_H: f64 = STATUS_PILL_H;
 const LOW_KNOB_W: f64 = 24.0;
 /// The heights in which another Pod or a taint only fits below a low pill.
 const TWO_LOW_ROWS_H: Range<f64> = 68.0..84.0;
 const SMALL_CHIP_H: f64 = 26.0;
 const BACKGROUND_W: f64 = 140.0;
+const BACKGROUND_H: f64 = 24.0;
+/// Other Pods are only counted if their names lack more than this width.
+const BACKGROUND_CUT_MAX: f64 = 40.0;
 /// The height of the count of other Pods.
 const COUNT_H: f64 = 16.0;
 const GAP: f64 = 5.0;
+const ROOMY_PADDING: f64 = 10.0;
+/// From this height, the row with the node's name has a caption, or else larger text.
+const TALL_NAME_ROW_H: f64 = 30.0;
 
 /// A node with its Pods.
 pub struct Node<'a> {
@@ -61,7 +79,10 @@ impl Needs {
         let other_pods = nodes.iter().flatten().map(|node| node.model.other_pods as usize).max();
 
         // Steps keep the grid from changing with the letters of each random suffix.
-        Needs { pill_w: (pill_w / 6.0).ceil() * 6.0, other_pods: other_pods.unwrap_or(0) }
+        Needs {
+            pill_w: (pill_w / PILL_W_STEP).ceil() * PILL_W_STEP,
+            other_pods: other_pods.unwrap_or(0),
+        }
     }
 
     /// Returns the width of a region in which the daemon Pod's name is whole.
@@ -77,7 +98,7 @@ impl<'a> Node<'a> {
             item,
             is_set_terminating: board
                 .root(Kind::DaemonSet)
-                .is_some_and(|it| it.item.is_terminating),
+                .is_some_and(|slot| slot.item.is_terminating),
             model: model!(item, DaemonNode),
             pod: pods().find(|pod| pod.model == Model::None),
             deleted_pod: pods().find(|pod| pod.model == Model::DeletedPod),
@@ -103,8 +124,8 @@ impl<'a> Node<'a> {
     pub fn draw(&self, scene: &mut Scene, area: Area, needs: Needs) -> Area {
         let base_h = match area.h {
             TALL_FROM_H.. => 74.0,
-            84.0.. => 42.0,
-            68.0.. => 24.0,
+            MEDIUM_FROM_H.. => 42.0,
+            LOW_FROM_H.. => 24.0,
             _ => 18.0,
         };
         let look = if severity(self.item) > 1 { Look::Failed } else { Look::Normal };
@@ -114,13 +135,17 @@ impl<'a> Node<'a> {
         });
 
         let (_, above) = area.split_bottom(base_h, 0.0);
-        let padding =
-            if area.w >= needs.pill_w.max(170.0) + 20.0 && above.h >= 70.0 { 10.0 } else { GAP };
+        let is_roomy = area.w >= needs.pill_w.max(170.0) + 2.0 * ROOMY_PADDING && above.h >= 70.0;
+        let padding = if is_roomy { ROOMY_PADDING } else { GAP };
         let inner = above.padded(padding, if above.h >= 46.0 { padding } else { 2.0 });
+
         let pill_h = if needs.other_pods > 0 && TWO_LOW_ROWS_H.contains(&inner.h) {
             LOW_PILL_H
         } else {
-            (inner.h * 0.4).min(inner.w / 3.4).clamp(48.0, 68.0).min(inner.h)
+            (inner.h * PILL_H_SHARE)
+                .min(inner.w / PILL_ASPECT_MIN)
+                .clamp(PILL_H_MIN, PILL_H_MAX)
+                .min(inner.h)
         };
         let (row, mut rest) = inner.split_top(pill_h, 8.0);
         let pill = row.centered(PILL_W_MAX, pill_h);
@@ -142,18 +167,24 @@ impl<'a> Node<'a> {
             Some(pod) => draw_daemon_pod(scene, pod, pill, needs),
             None => self.draw_reason(scene.painter(), pill, sign.as_ref()),
         }
-        if let Some(deleted) =
-            self.deleted_pod.filter(|_| self.pod.is_some() && rest.h >= LOW_PILL_H)
+        if let Some(deleted) = self.deleted_pod
+            && self.pod.is_some()
+            && rest.h >= LOW_PILL_H
         {
             let row;
             (row, rest) = rest.split_top(LOW_PILL_H, GAP);
-            scene.pod(deleted, row.centered(pill.w.min(200.0), row.h), PillStyle::default());
+            scene.pod(
+                deleted,
+                row.centered(pill.w.min(DELETED_PILL_W_MAX), row.h),
+                PillStyle::default(),
+            );
         }
         self.draw_background(scene, rest, needs);
         pill
     }
 
-    /// Returns the sign of the taint that excludes the node, if it fits below the count of other Pods.
+    /// Returns the sign of the taint that excludes the node, if it fits below the count of other
+    /// Pods.
     fn taint_sign(&self, space: Area) -> Option<Sign<'_>> {
         let Some(Exclusion::Taint(taint)) = &self.model.exclusion else { return None };
         let count_h = if self.model.other_pods > 0 { COUNT_H + GAP } else { 0.0 };
@@ -162,8 +193,8 @@ impl<'a> Node<'a> {
 
     /// Draws the reason that the node has no Pod, in the Pod's place.
     fn draw_reason(&self, painter: &mut Painter, pill: Area, sign: Option<&Sign<'_>>) {
-        let (tainted, not_selected) =
-            (t!("daemonset-label-tainted"), t!("daemonset-label-not-selected"));
+        let tainted = t!("daemonset-label-tainted");
+        let not_selected = t!("daemonset-label-not-selected");
         let (reason, short) = match &self.model.exclusion {
             None if !self.is_set_terminating => {
                 return painter.placeholder(pill, t!("drawing-pod-not-created"));
@@ -187,7 +218,7 @@ impl<'a> Node<'a> {
         };
         painter.placeholder(pill, "");
 
-        let (x, mut y) = (pill.center_x(), pill.center_y());
+        let (x, mut y) = pill.center();
         let is_large = pill.h >= 60.0 && width_of(reason, T14) <= pill.w - 28.0;
         let (title_style, style, offset) = if is_large {
             (T18.bold().centered(), T14.quiet().centered(), 10.5)
@@ -207,11 +238,13 @@ impl<'a> Node<'a> {
         let whole_w = self.background.iter().map(|pod| pill_width(pod, 0.0)).fold(0.0, f64::max);
 
         let is_roomy = count_fitting(area.h, LOW_PILL_H, GAP) >= needs.other_pods;
-        let h = if is_roomy && area.w >= BACKGROUND_W { LOW_PILL_H } else { 24.0 };
-        let rows = match count_fitting(area.h, h, GAP) >= all {
-            _ if whole_w > area.w + 40.0 => 0,
-            true => all,
-            false => count_fitting(area.h - COUNT_H - GAP, h, GAP),
+        let h = if is_roomy && area.w >= BACKGROUND_W { LOW_PILL_H } else { BACKGROUND_H };
+        let rows = if whole_w > area.w + BACKGROUND_CUT_MAX {
+            0
+        } else if count_fitting(area.h, h, GAP) >= all {
+            all
+        } else {
+            count_fitting(area.h - COUNT_H - GAP, h, GAP)
         };
 
         let mut rest = area.centered(BACKGROUND_W.max(whole_w + 20.0), area.h);
@@ -252,24 +285,27 @@ impl<'a> Node<'a> {
 
     /// Draws the node's icon and name, centered, with its role or its problem below them.
     fn draw_name(&self, painter: &mut Painter, row: Area) {
-        let (label, state) = (&self.item.label, &self.item.state);
+        let label = &self.item.label;
+        let state = &self.item.state;
         let (caption, look) = match state.word.as_str() {
             "Ready" if self.model.is_control_plane && label != "control-plane" => {
                 (t!("daemonset-label-control-plane"), Look::Normal)
             }
             "Ready" => ("", Look::Normal),
+            // Of a status such as `NotReady,SchedulingDisabled`, only the last part fits.
             word => (word.rsplit(',').next().unwrap_or(word), Look::of_problem(state.mark)),
         };
 
         let mut y = row.center_y();
         let style = T12.centered().ink(look.ink());
-        let has_caption = row.h >= 30.0
+        let has_caption = row.h >= TALL_NAME_ROW_H
             && painter.label_if_fits((row.center_x(), y + 5.0), row.w, caption, style);
         if has_caption {
             y -= 9.0;
         }
 
-        let is_large = !has_caption && row.h >= 30.0 && width_of(label, T15.bold()) + 26.0 <= row.w;
+        let is_large =
+            !has_caption && row.h >= TALL_NAME_ROW_H && width_of(label, T15.bold()) + 26.0 <= row.w;
         let (style, icon) = if is_large { (T15.bold(), 20.0) } else { (T13.bold(), 14.0) };
         let name_w = width_of(label, style);
         let has_icon = state.mark != StatusIcon::Ready || name_w + icon + 12.0 <= row.w;

@@ -9,7 +9,9 @@ use crate::text::width_of;
 const PADDING: f64 = 6.0;
 const CAPTION_H: f64 = 18.0;
 /// The styles of the taint, largest first.
-const CLASSES: [TextStyle; 5] = [T24.bold(), T20.bold(), T18.bold(), T15.bold(), T12.bold()];
+const STYLES: [TextStyle; 5] = [T24.bold(), T20.bold(), T18.bold(), T15.bold(), T12.bold()];
+/// The height of a line, as a multiple of its font size.
+const LINE_SPACING: f64 = 1.3;
 
 /// A taint, set in the largest type that fits.
 pub struct Sign<'a> {
@@ -29,7 +31,7 @@ impl<'a> Sign<'a> {
             sign.lines.iter().all(|line| width_of(line, sign.style) <= space.w - 2.0 * PADDING)
         };
 
-        let all = CLASSES
+        let all = STYLES
             .into_iter()
             .flat_map(|style| [sign(&[taint], style), sign(&[pair, effect], style)]);
         let shortened = [sign(&[pair, effect], T12.bold()), sign(&[effect], T12.bold())];
@@ -38,7 +40,9 @@ impl<'a> Sign<'a> {
     }
 
     pub fn height(&self) -> f64 {
-        self.caption_h() + self.lines.len() as f64 * self.style.size() * 1.3 + 2.0 * PADDING
+        self.caption_h()
+            + self.lines.len() as f64 * self.style.size() * LINE_SPACING
+            + 2.0 * PADDING
     }
 
     fn caption_h(&self) -> f64 {
@@ -51,11 +55,12 @@ impl<'a> Sign<'a> {
         let (caption, text) = area.padded(PADDING, PADDING).split_top(self.caption_h(), 0.0);
         let x = area.center_x();
         if self.has_caption {
+            let style = T14.bold().centered().ink(Ink::Warning);
             painter.label(
                 (x, caption.center_y()),
                 caption.w,
                 i18n::t!("daemonset-label-taint"),
-                T14.bold().centered().ink(Ink::Warning),
+                style,
             );
         }
         for (line, row) in self.lines.iter().zip(text.rows(&vec![1.0; self.lines.len()], 0.0)) {

@@ -68,7 +68,10 @@ fn draw_row(scene: &mut Scene, node: &Rc<Item>, area: Area) {
 
 /// Says that no node is listed, and how to see one.
 fn draw_hint(scene: &mut Scene, area: Area) {
-    let (title, hint) = area.inset(10.0).centered(area.w, 60.0).split_top(22.0, 0.0);
+    const TEXT_H: f64 = 60.0;
+    const TITLE_H: f64 = 22.0;
+
+    let (title, hint) = area.inset(10.0).centered(area.w, TEXT_H).split_top(TITLE_H, 0.0);
     let painter = scene.painter();
     painter.region(area, Look::Absent);
     painter.paragraph(title, t!("grid-all-up"), T13.bold());

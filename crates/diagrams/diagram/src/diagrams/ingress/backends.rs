@@ -14,7 +14,7 @@ use crate::diagrams::fitting::{cut, priority};
 use crate::diagrams::overflow::{MORE_H, hide, listing, more_row};
 use crate::diagrams::pods::PodGrid;
 use crate::scene::Scene;
-use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, pill_width};
+use crate::shapes::{Card, DOT_SIZE, Look, PANEL_RADIUS, PillStyle, STATUS_PILL_H, pill_width};
 use crate::style::{Ink, T12};
 
 /// The range of distances between rows, and the least at which a Pod has its status.
@@ -22,9 +22,22 @@ pub const PITCH_MIN: f64 = 42.0;
 pub const PITCH_ROOMY: f64 = 48.0;
 const PITCH_MAX: f64 = 120.0;
 const CARD_H_MAX: f64 = 60.0;
+/// The Service's share of a row's width, and its limits.
+const CARD_W_SHARE: f64 = 0.38;
+const CARD_W_MIN: f64 = 68.0;
+const CARD_W_MAX: f64 = 220.0;
+/// The same for the arrow to its Pods.
+const ARROW_W_SHARE: f64 = 0.08;
+const ARROW_W_MIN: f64 = 22.0;
+const ARROW_W_MAX: f64 = 44.0;
 /// From this width, Pods can have names.
 const NAMED_FROM_W: f64 = 110.0;
 const DOT_PITCH: f64 = 19.0;
+/// What the region around dots adds to their height.
+const DOTS_PADDING: f64 = 18.0;
+const PILL_H_MAX: f64 = 46.0;
+/// How far before the end of a failing wire its cross is.
+const FAILURE_INSET: f64 = 11.0;
 
 /// A Service that rules lead to.
 pub struct Backend<'a> {
@@ -46,10 +59,9 @@ pub fn all<'a>(board: &'a Board, ingress: &Item) -> Vec<Backend<'a>> {
     for (rule, service) in services {
         let route: Box<Route> = model!(service, Route);
         let is_reached = rule.edges.iter().any(|edge| edge.to == service.key && edge.live);
-        match backends
-            .iter_mut()
-            .find(|it| object_of(&it.services[0].key) == object_of(&service.key))
-        {
+
+        let object = object_of(&service.key);
+        match backends.iter_mut().find(|backend| object_of(&backend.services[0].key) == object) {
             Some(backend) => {
                 backend.services.push(service);
                 backend.routes.push(*route);
@@ -132,7 +144,7 @@ fn wire_look(backend: &Backend<'_>, to: Hop) -> Look {
 fn draw_wire(scene: &mut Scene, route: &[Point], look: Look) {
     if let (Look::Failed, [.., (x, y)]) = (look, route) {
         scene.painter().wire(route, look);
-        scene.painter().failure((x - 11.0, *y));
+        scene.painter().failure((x - FAILURE_INSET, *y));
     } else {
         scene.painter().arrow(route, look);
     }
@@ -140,9 +152,11 @@ fn draw_wire(scene: &mut Scene, route: &[Point], look: Look) {
 
 impl Backend<'_> {
     fn draw(&self, scene: &mut Scene, board: &Board, row: Area) {
-        let (service, route) = (self.services[0], &self.routes[0]);
-        let gap = (row.w * 0.08).clamp(22.0, 44.0);
-        let (card, pods) = row.padded(0.0, 3.0).split_left((row.w * 0.38).clamp(68.0, 220.0), gap);
+        let service = self.services[0];
+        let route = &self.routes[0];
+        let gap = (row.w * ARROW_W_SHARE).clamp(ARROW_W_MIN, ARROW_W_MAX);
+        let card_w = (row.w * CARD_W_SHARE).clamp(CARD_W_MIN, CARD_W_MAX);
+        let (card, pods) = row.padded(0.0, 3.0).split_left(card_w, gap);
         self.draw_service(scene, board, card.centered(card.w, CARD_H_MAX));
 
         if route.endpoints.is_some() {
@@ -167,7 +181,8 @@ impl Backend<'_> {
     }
 
     fn draw_service(&self, scene: &mut Scene, board: &Board, area: Area) {
-        let (service, route) = (self.services[0], &self.routes[0]);
+        let service = self.services[0];
+        let route = &self.routes[0];
         let wrong_port = self.routes.iter().find(|route| route.fails_at == Some(Hop::Service));
         let (problem, outline) = match (route.endpoints, wrong_port) {
             _ if board.hides_causes => (None, Look::Normal),
@@ -178,7 +193,8 @@ impl Backend<'_> {
             _ => (None, Look::Normal),
         };
 
-        let split = self.routes.iter().map(|route| route.split.as_str()).find(|it| !it.is_empty());
+        let split =
+            self.routes.iter().map(|route| route.split.as_str()).find(|share| !share.is_empty());
         let with_share = split.map(|share| format!("Service · {share}"));
         let (captions, look) = match &problem {
             Some(problem) => (vec![String::as_str(problem)], Look::Failed),
@@ -209,12 +225,8 @@ fn draw_pods(scene: &mut Scene, board: &Board, service: &Item, route: &Route, ar
     if grid.slots.is_empty() {
         let texts = [t!("service-label-no-endpoints"), "0"];
         scene.painter().placeholder(low, "");
-        scene.painter().first_label(
-            (low.center_x(), low.center_y()),
-            low.w - 8.0,
-            &texts,
-            T12.quiet().centered(),
-        );
+        let center = low.center();
+        scene.painter().first_label(center, low.w - 8.0, &texts, T12.quiet().centered());
         return;
     }
 
@@ -223,11 +235,12 @@ fn draw_pods(scene: &mut Scene, board: &Board, service: &Item, route: &Route, ar
     } else if let [Some(pod)] = grid.slots[..] {
         scene.pod(pod, low, PillStyle::default());
     } else {
-        grid.pill_h_max = Some(46.0);
+        grid.pill_h_max = Some(PILL_H_MAX);
         scene.painter().region(area, Look::Normal);
         let inner = area.padded(5.0, 3.0);
         // A name matters more than a Delete knob.
-        let is_background = grid.slots.iter().flatten().any(|pod| pill_width(pod, 36.0) > inner.w);
+        let is_background =
+            grid.slots.iter().flatten().any(|pod| pill_width(pod, STATUS_PILL_H) > inner.w);
         grid.place(inner).draw(scene, &|_| PillStyle { is_background, ..PillStyle::default() });
     }
 }
@@ -247,10 +260,10 @@ fn draw_dots(scene: &mut Scene, mut grid: PodGrid<'_>, area: Area) {
 
     let columns = grid.slots.len().div_ceil(rows);
     let dots = area.centered(columns as f64 * DOT_PITCH, rows as f64 * DOT_PITCH);
-    scene.painter().region(area.centered(area.w, dots.h + 18.0), Look::Normal);
+    scene.painter().region(area.centered(area.w, dots.h + DOTS_PADDING), Look::Normal);
     for (index, pod) in grid.slots.into_iter().flatten().enumerate() {
         let x = dots.x + ((index % columns) as f64 + 0.5) * DOT_PITCH;
         let y = dots.y + ((index / columns) as f64 + 0.5) * DOT_PITCH;
-        scene.pod_dot(pod, (x, y), 14.0);
+        scene.pod_dot(pod, (x, y), DOT_SIZE);
     }
 }

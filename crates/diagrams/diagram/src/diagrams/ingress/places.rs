@@ -18,9 +18,29 @@ const WIRE: f64 = 26.0;
 /// The length of the rules' wire where space is short.
 const WIRE_MIN: f64 = 18.0;
 const PROTOCOL_W: f64 = 64.0;
+const PROTOCOL_H: f64 = 20.0;
 const CONTROLLER_H_MIN: f64 = 46.0;
+const CONTROLLER_H_MAX: f64 = 72.0;
+/// The width of the controller, and its width in a medium pane.
+const CONTROLLER_W: f64 = 224.0;
+const CONTROLLER_W_SMALL: f64 = 190.0;
+/// The size of the client beside the cluster, its width in a medium pane, and its height below a
+/// notch.
+const CLIENT_SIZE: f64 = 96.0;
+const CLIENT_W_SMALL: f64 = 82.0;
+const CLIENT_H_NOTCHED: f64 = 64.0;
+/// The size of the client above the cluster, and the distance of its wire from its left edge.
+const TOP_CLIENT_W: f64 = 190.0;
+const TOP_CLIENT_H: f64 = 38.0;
+const TOP_CLIENT_WIRE_X: f64 = 14.0;
 const CARD_W_MIN: f64 = 250.0;
 const CARD_W_MAX: f64 = 430.0;
+/// The card's share of the width if the backends are beside it.
+const CARD_W_SHARE: f64 = 0.46;
+/// The distance between a box and a wire that turns below it.
+const TURN_GAP: f64 = 6.0;
+/// The most backends for which a narrow pane keeps space.
+const STACKED_BACKENDS_MAX: usize = 3;
 /// From this width inside the cluster, the backends can be level with the controller.
 const LEVEL_FROM_W: f64 = 540.0;
 /// Below this width, the Secrets are above the client.
@@ -50,6 +70,7 @@ pub struct Places {
 }
 
 impl Places {
+    /// Divides an area, for this number of backends.
     pub fn of(board: &Board, ingress: &Item, backends: usize, area: Area) -> Places {
         let secrets_h = match board.capacity(Some(&ingress.key), Kind::Secret) {
             0 => 0.0,
@@ -68,19 +89,21 @@ impl Places {
         let is_notched = secrets_h > 0.0 && area.w < NOTCHED_BELOW_W;
         let below_card = WIRE + CONTROLLER_H_MIN;
         let area = area.at_least(card_h(0.0).max(secrets_h + WIRE) + below_card + 2.0 * PADDING);
+
         let (client, cluster) =
-            area.split_left(if area.is_wide() { 96.0 } else { 82.0 }, PROTOCOL_W);
+            area.split_left(if area.is_wide() { CLIENT_SIZE } else { CLIENT_W_SMALL }, PROTOCOL_W);
         let inner = cluster.padded(PADDING, PADDING);
 
         let beside_secrets = secrets_h > 0.0 && !is_notched;
         let (_, top) = inner.split_left(if beside_secrets { SECRET_W + PADDING } else { 0.0 }, 0.0);
+
         let mut card = Area { h: card_h(inner.h - below_card), ..top };
         let top_h = card.h.max(secrets_h + if is_notched { WIRE } else { 0.0 });
         let lower = inner.below(inner.y + top_h + WIRE);
         let controller = Area {
             x: inner.x + PADDING,
-            w: if area.is_wide() { 224.0 } else { 190.0 },
-            ..lower.centered(lower.w, 72.0)
+            w: if area.is_wide() { CONTROLLER_W } else { CONTROLLER_W_SMALL },
+            ..lower.centered(lower.w, CONTROLLER_H_MAX)
         };
 
         // The backends are level with the controller if they fit below the card.
@@ -90,12 +113,16 @@ impl Places {
                 card.w = CARD_W_MAX;
                 level.split_left(PADDING + controller.w, 3.0 * WIRE).1
             } else {
-                card.w = (top.w * 0.46).clamp(CARD_W_MIN, CARD_W_MAX);
+                card.w = (top.w * CARD_W_SHARE).clamp(CARD_W_MIN, CARD_W_MAX);
                 top.split_left(card.w, WIRE).1.below(inner.y + LABEL_H)
             };
 
         let y = controller.center_y();
-        let client_h = (2.0 * (area.bottom() - y)).min(if is_notched { 64.0 } else { 96.0 });
+        let client_h = (2.0 * (area.bottom() - y)).min(if is_notched {
+            CLIENT_H_NOTCHED
+        } else {
+            CLIENT_SIZE
+        });
         let secrets = if is_notched {
             Area { x: area.x + PADDING, w: SECRET_W, h: top_h - WIRE, ..inner }
         } else {
@@ -104,7 +131,7 @@ impl Places {
         Places {
             arrangement: if is_notched { Arrangement::Notched } else { Arrangement::Across },
             client: Area { y: y - client_h / 2.0, h: client_h, ..client },
-            protocol: Area { x: client.right(), y: y - WIRE, w: PROTOCOL_W, h: 20.0 },
+            protocol: Area { x: client.right(), y: y - WIRE, w: PROTOCOL_W, h: PROTOCOL_H },
             cluster,
             secrets,
             card,
@@ -114,14 +141,14 @@ impl Places {
     }
 
     fn down(area: Area, secrets_h: f64, backends: usize, card_h: &dyn Fn(f64) -> f64) -> Places {
-        let (top, cluster) = area.split_top(38.0, PADDING);
-        let client = Area { w: 190.0, ..top };
+        let (top, cluster) = area.split_top(TOP_CLIENT_H, PADDING);
+        let client = Area { w: TOP_CLIENT_W, ..top };
         let inner = cluster.padded(PADDING, PADDING).below(cluster.y + PADDING + LABEL_H);
         // The client's wire passes the card on the left.
         let (_, inner) = inner.split_left(WIRE, 0.0);
 
         let middle_h = secrets_h.max(CONTROLLER_H_MIN);
-        let mut backends_h = backends.clamp(1, 3) as f64 * backends::PITCH_MIN;
+        let mut backends_h = backends.clamp(1, STACKED_BACKENDS_MAX) as f64 * backends::PITCH_MIN;
         let is_short = card_h(f64::MAX) <= rules::SHORT_H;
         let room = inner.h - WIRE - middle_h - PADDING - backends_h;
 
@@ -131,17 +158,23 @@ impl Places {
             backends_h = backends_h.min(backends::PITCH_MIN + MORE_H);
             wire = WIRE_MIN;
         }
+
         let (card, rest) =
             inner.split_top(card_h(if is_short { rules::SHORT_H } else { room }), wire);
         let (middle, rest) = rest.split_top(middle_h, PADDING);
         let (secrets, controller) = middle.split_right(SECRET_W, WIRE);
-        let controller_w = if secrets_h > 0.0 { controller.w } else { 224.0 };
+        let controller_w = if secrets_h > 0.0 { controller.w } else { CONTROLLER_W };
 
         let backends = rest.at_least(backends_h).split_left(PADDING, 0.0).1;
         Places {
             arrangement: Arrangement::Down,
             client,
-            protocol: Area { x: area.x + 20.0, y: cluster.y + 3.0, w: PROTOCOL_W, h: 20.0 },
+            protocol: Area {
+                x: area.x + PROTOCOL_H,
+                y: cluster.y + 3.0,
+                w: PROTOCOL_W,
+                h: PROTOCOL_H,
+            },
             cluster: cluster.at_least(backends.bottom() + PADDING - cluster.y),
             secrets,
             card,
@@ -153,7 +186,8 @@ impl Places {
     /// Returns the outline of the cluster, clockwise from the middle of its top.
     pub fn boundary(&self) -> Vec<Point> {
         let Area { x: mut left, y: top, .. } = self.cluster;
-        let (right, bottom) = (self.cluster.right(), self.cluster.bottom());
+        let right = self.cluster.right();
+        let bottom = self.cluster.bottom();
         let start = (self.cluster.center_x(), top);
         let mut points = vec![start, (right, top), (right, bottom), (left, bottom)];
         if self.arrangement == Arrangement::Notched {
@@ -165,15 +199,17 @@ impl Places {
         points
     }
 
+    /// Returns the wire from the client to the controller.
     pub fn client_wire(&self) -> Vec<Point> {
-        let end @ (_, y) = (self.controller.x, self.controller.center_y());
+        let end @ (_, y) = self.controller.left_center();
         if self.arrangement == Arrangement::Down {
-            let x = self.client.x + 14.0;
+            let x = self.client.x + TOP_CLIENT_WIRE_X;
             return vec![(x, self.client.bottom()), (x, y), end];
         }
         vec![(self.client.right(), y), end]
     }
 
+    /// Returns the wire from the card with the rules to the controller.
     pub fn rules_wire(&self) -> [Point; 2] {
         let x = (self.controller.center_x() + 2.0 * PADDING).max(self.card.x + WIRE);
         [(x, self.card.bottom()), (x, self.controller.y)]
@@ -187,15 +223,12 @@ impl Places {
             Arrangement::Across => vec![(x, bottom), (x, controller.y)],
             Arrangement::Notched => {
                 let x = secrets.right() - 2.0 * PADDING;
-                let y = (card.bottom() + 6.0).max(bottom + PADDING);
+                let y = (card.bottom() + TURN_GAP).max(bottom + PADDING);
                 let end_x = controller.x + controller.h / 2.0;
                 vec![(x, bottom), (x, y), (end_x, y), (end_x, controller.y)]
             }
             Arrangement::Down => {
-                vec![
-                    (secrets.x, controller.center_y()),
-                    (controller.right(), controller.center_y()),
-                ]
+                vec![(secrets.x, controller.center_y()), controller.right_center()]
             }
         }
     }
@@ -205,10 +238,11 @@ impl Places {
         let Places { controller, backends, .. } = self;
         let trunk = backends.x - if self.has_long_wires() { 2.0 * WIRE } else { WIRE * 0.75 };
         let mut route = if self.arrangement == Arrangement::Down {
-            let (x, below) = (controller.x + controller.h / 2.0, controller.bottom() + 6.0);
+            let x = controller.x + controller.h / 2.0;
+            let below = controller.bottom() + TURN_GAP;
             vec![(x, controller.bottom()), (x, below), (trunk, below)]
         } else {
-            vec![(controller.right(), controller.center_y()), (trunk, controller.center_y())]
+            vec![controller.right_center(), (trunk, controller.center_y())]
         };
         route.extend([(trunk, y), (backends.x, y)]);
         route.dedup();

@@ -22,9 +22,14 @@ use crate::scene::{Scene, Size};
 use crate::shapes::Look;
 use crate::style::Ink;
 
-/// The height of a row of neighbors, in a smaller pane.
+/// The height of a row of neighbors, in a smaller pane, and the sizes of what is in it.
 const ROW_H: f64 = 38.0;
+const SENDER_W: f64 = 116.0;
 const STATUS_W: f64 = 104.0;
+const STORE_W: f64 = 60.0;
+const WATCHER_COUNT_W: f64 = 88.0;
+/// The height of the status and of the Send button, which is as wide if it has no label.
+const BUTTON_H: f64 = 28.0;
 const GAP: f64 = 6.0;
 
 /// The steps of the motion that follow those of the six stages.
@@ -112,8 +117,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 }
 
 fn draw_wide(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
-    let (left, rest) = frame.body.split_left(128.0, 14.0);
-    let (right, component) = rest.split_right(122.0, 32.0);
+    const LEFT_W: f64 = 128.0;
+    const RIGHT_W: f64 = 122.0;
+    const SENDER_H: f64 = 34.0;
+    const OBJECT_H: f64 = 40.0;
+    const STATUS_H: f64 = 24.0;
+    const SEND_H: f64 = 26.0;
+    const STORE_SHARE: f64 = 0.52;
+
+    let (left, rest) = frame.body.split_left(LEFT_W, 14.0);
+    let (right, component) = rest.split_right(RIGHT_W, 32.0);
     let course = Course::across(component, 8.0);
     let y = course.badge(0).1;
 
@@ -121,12 +134,12 @@ fn draw_wide(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
     course.draw_way(scene, parts, &[(component.x, y)], &[(component.right(), y)]);
     let cache = course.draw_stages(scene, frame, parts);
 
-    let object = Area { y: y - 20.0, h: 40.0, ..left };
-    let status = Area { y: object.bottom() + GAP, h: 24.0, ..left };
-    let send = Area { y: status.bottom() + 10.0, h: 26.0, ..left };
+    let object = Area { y: y - OBJECT_H / 2.0, h: OBJECT_H, ..left };
+    let status = Area { y: object.bottom() + GAP, h: STATUS_H, ..left };
+    let send = Area { y: status.bottom() + 10.0, h: SEND_H, ..left };
     course.draw_rejection(scene, parts, Some(left.below(send.bottom())));
 
-    neighbors::draw_sender(scene, parts.sender, Area { h: 34.0, ..left });
+    neighbors::draw_sender(scene, parts.sender, Area { h: SENDER_H, ..left });
     neighbors::draw_send_button(scene, parts.sender, send);
     if let Some(request) = parts.request {
         draw_outside_wire(scene, (left.right(), y), (component.x, y));
@@ -134,12 +147,15 @@ fn draw_wide(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
         neighbors::draw_status(scene, request, status);
     } else if !frame.is_running {
         let x = left.center_x();
-        scene.painter().wire(&[(x, left.y + 38.0), (x, y), (component.x, y)], Look::Failed);
+        scene
+            .painter()
+            .wire(&[(x, left.y + (SENDER_H + 4.0)), (x, y), (component.x, y)], Look::Failed);
         scene.painter().failure((component.x, y));
     }
 
+    // etcd leaves space for the watchers, but always reaches below the request's line.
     let store_h =
-        (right.h * 0.52).min(right.h - neighbors::watchers_h(parts)).max(y - right.y + 26.0);
+        (right.h * STORE_SHARE).min(right.h - neighbors::watchers_h(parts)).max(y - right.y + 26.0);
     let (store, watchers) = right.split_top(store_h, 4.0);
     draw_write(scene, parts, (component.right(), y), (right.x, y));
     neighbors::draw_store(scene, parts, store);
@@ -150,10 +166,13 @@ fn draw_wide(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
 
 fn draw_compact(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
     const MARGIN: f64 = 17.0;
+    const LABELED_SEND_W: f64 = 130.0;
+
     let (row, component) = frame.body.split_bottom(ROW_H, 9.0);
     let course = Course::across(component, MARGIN);
     let y = course.badge(0).1;
-    let (in_x, out_x) = (component.x + MARGIN / 2.0 + 1.0, component.right() - MARGIN / 2.0 - 1.0);
+    let in_x = component.x + MARGIN / 2.0 + 1.0;
+    let out_x = component.right() - MARGIN / 2.0 - 1.0;
 
     course.draw_body(scene, frame, parts);
     course.draw_way(
@@ -165,20 +184,23 @@ fn draw_compact(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
     course.draw_stages(scene, frame, parts);
     course.draw_rejection(scene, parts, None);
 
-    let (store, rest) = row.split_right(60.0, GAP);
-    let (watchers, rest) = rest.split_right(88.0, GAP);
-    let (send, rest) = rest.split_right(if parts.request.is_some() { 28.0 } else { 130.0 }, GAP);
+    let (store, rest) = row.split_right(STORE_W, GAP);
+    let (watchers, rest) = rest.split_right(WATCHER_COUNT_W, GAP);
+    let (send, rest) =
+        rest.split_right(if parts.request.is_some() { BUTTON_H } else { LABELED_SEND_W }, GAP);
     if parts.request.is_some() {
         draw_outside_wire(scene, (in_x, row.y + 2.0), (in_x, component.bottom()));
     }
     draw_write(scene, parts, (out_x, component.bottom()), (out_x, row.y + 2.0));
     draw_request_row(scene, parts, rest);
-    neighbors::draw_send_button(scene, parts.sender, send.centered(send.w, 28.0));
+    neighbors::draw_send_button(scene, parts.sender, send.centered(send.w, BUTTON_H));
     neighbors::draw_store(scene, parts, store);
     neighbors::draw_watcher_count(scene, parts, watchers, component.bottom());
 }
 
 fn draw_narrow(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
+    const LABELED_SEND_W: f64 = 124.0;
+
     let (top, rest) = frame.body.split_top(ROW_H, GAP);
     let (row, component) = rest.split_bottom(ROW_H, 12.0);
     let course = Course::down(component, parts);
@@ -189,27 +211,29 @@ fn draw_narrow(scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
     course.draw_stages(scene, frame, parts);
     course.draw_rejection(scene, parts, None);
 
-    let (send, rest) = row.split_right(if parts.notified() > 0 { 28.0 } else { 124.0 }, GAP);
-    let (watchers, store) = rest.split_right(if parts.notified() > 0 { 88.0 } else { 0.0 }, GAP);
+    let (send, rest) =
+        row.split_right(if parts.notified() > 0 { BUTTON_H } else { LABELED_SEND_W }, GAP);
+    let (watchers, store) =
+        rest.split_right(if parts.notified() > 0 { WATCHER_COUNT_W } else { 0.0 }, GAP);
     if parts.request.is_some() {
         draw_outside_wire(scene, (x, top.bottom()), (x, component.y));
     }
     draw_write(scene, parts, (x, component.bottom()), (x, row.y));
     draw_request_row(scene, parts, top);
-    neighbors::draw_send_button(scene, parts.sender, send.centered(send.w, 28.0));
+    neighbors::draw_send_button(scene, parts.sender, send.centered(send.w, BUTTON_H));
     neighbors::draw_store(scene, parts, store);
     neighbors::draw_watcher_count(scene, parts, watchers, component.bottom());
 }
 
 /// Draws the sender, the object and the response beside each other.
 fn draw_request_row(scene: &mut Scene, parts: &Parts<'_>, row: Area) {
-    let (sender, rest) = row.split_left(116.0, GAP);
+    let (sender, rest) = row.split_left(SENDER_W, GAP);
     neighbors::draw_sender(scene, parts.sender, sender);
 
     let Some(request) = parts.request else { return };
     let (status, object) = rest.split_right(STATUS_W, GAP);
     neighbors::draw_object(scene, parts, object);
-    neighbors::draw_status(scene, request, status.centered(STATUS_W, 28.0));
+    neighbors::draw_status(scene, request, status.centered(STATUS_W, BUTTON_H));
 }
 
 fn draw_outside_wire(scene: &mut Scene, from: Point, to: Point) {

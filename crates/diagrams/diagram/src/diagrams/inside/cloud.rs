@@ -22,6 +22,12 @@ use crate::style::{Ink, T14, T15};
 use crate::text::width_of;
 
 const PADDING: f64 = 8.0;
+/// The shares of the length: the API server, a gap, the component, a gap, and the provider.
+const ROOMY_WIDTHS: [f64; 5] = [24.0, 8.0, 20.0, 8.0, 40.0];
+const WIDTHS: [f64; 5] = [27.5, 8.6, 21.2, 8.6, 34.1];
+const STACKED_HEIGHTS: [f64; 5] = [128.0, 30.0, 92.0, 30.0, 200.0];
+/// The shares of the height for the service, node and route controllers.
+const ROW_HEIGHTS: [f64; 3] = [52.0, 26.0, 22.0];
 
 /// The steps of the motion, apart from the messages. Message `n` has step `2 * (n - 1)`.
 mod step {
@@ -87,14 +93,19 @@ fn parts(board: &Board) -> impl Iterator<Item = (&Rc<Item>, &Part)> {
 
 impl Plan {
     fn wide(body: Area) -> Plan {
+        /// The load balancer's share of its row. The rest is for the wires to the VMs.
+        const BALANCER_SHARE: f64 = 0.74;
+        const ROUTE_TABLE_H: f64 = 26.0;
+
         let is_roomy = body.is_wide();
-        let weights =
-            if is_roomy { [24.0, 8.0, 20.0, 8.0, 40.0] } else { [27.5, 8.6, 21.2, 8.6, 34.1] };
+        let weights = if is_roomy { ROOMY_WIDTHS } else { WIDTHS };
         let columns = body.columns(&weights, 0.0);
-        let (api_server, component, provider) = (columns[0], columns[2], columns[4]);
+        let api_server = columns[0];
+        let component = columns[2];
+        let provider = columns[4];
 
         let inner = body.below(body.y + TITLE_H).padded(0.0, PADDING);
-        let rows = inner.rows(&[52.0, 26.0, 22.0], (inner.h * 0.05).min(16.0));
+        let rows = inner.rows(&ROW_HEIGHTS, (inner.h * 0.05).min(16.0));
         let rows_in = |column: Area, padding: f64| {
             let [service, node, route] =
                 [0, 1, 2].map(|row| Area { x: column.x, w: column.w, ..rows[row] }.inset(padding));
@@ -102,8 +113,8 @@ impl Plan {
         };
 
         let resources = rows_in(provider, if is_roomy { 20.0 } else { PADDING });
-        let balancer = Area { h: resources.service.h * 0.74, ..resources.service };
-        let route_table = resources.route.centered(resources.route.w, 26.0);
+        let balancer = Area { h: resources.service.h * BALANCER_SHARE, ..resources.service };
+        let route_table = resources.route.centered(resources.route.w, ROUTE_TABLE_H);
         Plan {
             api_server,
             component,
@@ -118,23 +129,31 @@ impl Plan {
     }
 
     fn stacked(body: Area) -> Plan {
-        let rows = body.rows(&[128.0, 30.0, 92.0, 30.0, 200.0], 0.0);
-        let (api_server, component, provider) = (rows[0], rows[2], rows[4]);
+        const GAP: f64 = 6.0;
+        const SERVICE_SHARE: f64 = 0.58;
+        const BALANCER_H: f64 = 56.0;
+        const ROUTE_TABLE_H: f64 = 22.0;
+
+        let rows = body.rows(&STACKED_HEIGHTS, 0.0);
+        let api_server = rows[0];
+        let component = rows[2];
+        let provider = rows[4];
+
         let rows_in = |area: Area| {
-            let (service, rest) = area.split_left(area.w * 0.58, 6.0);
-            let (node, route) = rest.split_top(rest.h / 2.0 - 3.0, 6.0);
+            let (service, rest) = area.split_left(area.w * SERVICE_SHARE, GAP);
+            let (node, route) = rest.split_top(rest.h / 2.0 - GAP / 2.0, GAP);
             Rows { service, node, route }
         };
 
         let resources = provider.below(provider.y + TITLE_H).padded(PADDING, PADDING);
-        let (balancer, rest) = resources.split_top(56.0, 0.0);
-        let (route_table, _) = rest.split_bottom(22.0, 0.0);
+        let (balancer, rest) = resources.split_top(BALANCER_H, 0.0);
+        let (route_table, _) = rest.split_bottom(ROUTE_TABLE_H, 0.0);
         Plan {
             api_server,
             component,
             provider,
-            objects: rows_in(api_server.below(api_server.y + TITLE_H).padded(6.0, 6.0)),
-            controllers: rows_in(component.padded(6.0, 6.0)),
+            objects: rows_in(api_server.below(api_server.y + TITLE_H).padded(GAP, GAP)),
+            controllers: rows_in(component.padded(GAP, GAP)),
             balancer,
             machines: between(balancer, route_table),
             route_table,
@@ -145,26 +164,34 @@ impl Plan {
 
 /// Returns the area between the load balancer and the route table, less the table's arrows.
 fn between(balancer: Area, route_table: Area) -> Area {
+    const MACHINES_SHARE: f64 = 0.88;
+
     let y = balancer.bottom();
-    Area { y, h: (route_table.y - y) * 0.88, ..balancer }
+    Area { y, h: (route_table.y - y) * MACHINES_SHARE, ..balancer }
 }
 
 fn draw_without_provider(scene: &mut Scene, board: &Board, area: Area) {
-    let Some((item, _)) = parts(board).next() else { return };
-    let content = area.inset(20.0).centered(420.0, 170.0);
-    let (button, rest) = content.split_bottom(36.0, 10.0);
+    const CONTENT_W: f64 = 420.0;
+    const CONTENT_H: f64 = 170.0;
+    const ICON: f64 = 60.0;
+    const BUTTON_H: f64 = 36.0;
+    const RADIUS: f64 = 24.0;
 
-    scene.object(item, area, 24.0, &mut |painter, local| {
-        painter.rounded(local, 24.0, "provider-region");
-        let (icon, text) = rest.moved(-area.x, -area.y).split_top(60.0, 0.0);
-        painter.icon((icon.center_x(), icon.center_y()), icon.h, "k-cloud");
+    let Some((item, _)) = parts(board).next() else { return };
+    let content = area.inset(20.0).centered(CONTENT_W, CONTENT_H);
+    let (button, rest) = content.split_bottom(BUTTON_H, 10.0);
+
+    scene.object(item, area, RADIUS, &mut |painter, local| {
+        painter.rounded(local, RADIUS, "provider-region");
+        let (icon, text) = rest.moved(-area.x, -area.y).split_top(ICON, 0.0);
+        painter.icon(icon.center(), icon.h, "k-cloud");
         painter.paragraph(text, t!("provider-missing"), T15);
     });
 
     let label = t!("provider-new-cluster");
     let button = button.centered(width_of(label, T14.bold()) + 28.0, button.h);
     scene.painter().rounded(button, 8.0, "control solid");
-    let center = (button.center_x(), button.center_y());
+    let center = button.center();
     scene.painter().label(center, button.w, label, T14.bold().centered().ink(Ink::OnAccent));
     scene.lead(button, label, LinkTarget::NewCluster);
 }

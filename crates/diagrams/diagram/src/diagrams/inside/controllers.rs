@@ -19,12 +19,16 @@ use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::painter::{Painter, n};
 use crate::scene::{Scene, Size};
-use crate::shapes::{Look, Steel};
+use crate::shapes::{BOLD_HEAD, COMPONENT_RADIUS, Look, Steel};
 use crate::style::{Ink, T12, T13, T15, T18, TextStyle};
 use crate::text::{fitting_style, width_of};
 
 const PADDING: f64 = 8.0;
 const STAGE_RADIUS: f64 = 12.0;
+const EVENT_RADIUS: f64 = 7.0;
+/// On a phone, the watch runs this far to the right of the component, in a margin of this width.
+const WATCH_OFFSET: f64 = 10.0;
+const WATCH_MARGIN: f64 = 14.0;
 
 /// The steps of the motion. The key travels in the steps between the stages.
 mod step {
@@ -72,7 +76,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let (component, api_server) = divide(&frame);
     let component = if directory_from.is_some() { frame.body } else { component };
     frame.beam(&mut scene, component);
-    scene.object(item, component, 13.0, &mut |painter, area| {
+    scene.object(item, component, COMPONENT_RADIUS, &mut |painter, area| {
         painter.component_body(area, frame.is_running);
     });
 
@@ -83,13 +87,15 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     }
 
     let mode = mode_of(board);
-    let well = match frame.body.is_wide() {
-        true => list::draw_column(&mut scene, board, inside, frame.is_running),
-        false => list::draw_row(&mut scene, board, inside, frame.is_running),
+    let well = if frame.body.is_wide() {
+        list::draw_column(&mut scene, board, inside, frame.is_running)
+    } else {
+        list::draw_row(&mut scene, board, inside, frame.is_running)
     };
     if mode != Mode::Stopped && !frame.is_running {
         scene.painter().steel_well(well);
     }
+
     let places = Loop::within(well.padded(PADDING, PADDING));
     places.draw_track(&mut scene, mode, component);
     places.draw_stages(&mut scene, board, mode);
@@ -134,14 +140,20 @@ fn mode_of(board: &Board) -> Mode {
 
 /// Returns the areas of the component and of the API server.
 fn divide(frame: &Frame<'_>) -> (Area, Area) {
+    /// The API server's share of the height on a phone, and of the width in a wide and a medium
+    /// pane.
+    const NARROW_SHARE: f64 = 0.385;
+    const WIDE_SHARE: f64 = 0.295;
+    const MEDIUM_SHARE: f64 = 0.37;
+
     let body = frame.body;
     let (api_server, component) = if frame.is_narrow() {
         // The watch runs up the right edge.
-        Area { w: body.w - 14.0, ..body }.split_bottom(body.h * 0.385, 22.0)
+        Area { w: body.w - WATCH_MARGIN, ..body }.split_bottom(body.h * NARROW_SHARE, 22.0)
     } else if body.is_wide() {
-        body.split_right(body.w * 0.295, 38.0)
+        body.split_right(body.w * WIDE_SHARE, 38.0)
     } else {
-        body.split_right(body.w * 0.37, 26.0)
+        body.split_right(body.w * MEDIUM_SHARE, 26.0)
     };
     (component, api_server)
 }
@@ -153,9 +165,15 @@ fn reveal(scene: &mut Scene, mode: Mode, step: usize, draw: impl FnOnce(&mut Sce
 
 impl Loop {
     fn within(area: Area) -> Loop {
-        let is_roomy = area.w >= 380.0;
+        const ROOMY_FROM_W: f64 = 380.0;
+        const STAGE_H_SHARE: f64 = 0.2;
+        const STAGE_H_MIN: f64 = 40.0;
+        const STAGE_H_MAX: f64 = 64.0;
+
+        let is_roomy = area.w >= ROOMY_FROM_W;
+        // The indent is for the track's turn, and the gap for the arrows between the stages.
         let (indent, gap) = if is_roomy { (area.w * 0.18, area.w * 0.14) } else { (30.0, 32.0) };
-        let stage_h = (area.h * 0.2).clamp(40.0, 64.0);
+        let stage_h = (area.h * STAGE_H_SHARE).clamp(STAGE_H_MIN, STAGE_H_MAX);
         let spacing = (area.h * 0.06).min(20.0);
 
         let (_, stages) = area.split_left(indent, 0.0);
@@ -172,7 +190,8 @@ impl Loop {
 
     fn draw_track(&self, scene: &mut Scene, mode: Mode, component: Area) {
         let Loop { watch, queue, compare, act, turn_x, .. } = *self;
-        let (top, bottom) = (watch.center_y(), act.center_y());
+        let top = watch.center_y();
+        let bottom = act.center_y();
         let radius = (queue.x - turn_x).min((bottom - top) / 2.0);
         let class = match mode {
             Mode::Decided | Mode::Rechecked => format!("bold flush {}", Steel::Active.class()),
@@ -239,7 +258,8 @@ impl Loop {
 fn draw_head(painter: &mut Painter, (x, y): Point, (dx, dy): Point, class: &str) {
     const SIZE: f64 = 8.5;
     let corner = |ahead: f64, aside: f64| {
-        let (along, across) = (ahead * SIZE, aside * SIZE);
+        let along = ahead * SIZE;
+        let across = aside * SIZE;
         format!("{} {}", n(x + dx * along - dy * across), n(y + dy * along + dx * across))
     };
     let outline = format!("M{}L{}L{}z", corner(1.1, 0.0), corner(-0.9, 1.2), corner(-0.9, -1.2));
@@ -247,6 +267,8 @@ fn draw_head(painter: &mut Painter, (x, y): Point, (dx, dy): Point, class: &str)
 }
 
 fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode: Mode) {
+    const LARGE_NAME_FROM_H: f64 = 48.0;
+
     let (fill, name_color, note_color) = match (mode, stage, item.state.mark) {
         (Mode::Stopped, ..) => ("shape-panel is-absent", Ink::Quiet, Ink::Quiet),
         (_, _, StatusIcon::Failed) => ("steel-fill steel-failed", Ink::OnLamp, Ink::OnLamp),
@@ -255,11 +277,14 @@ fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode
     };
     painter.rounded(area, STAGE_RADIUS, fill);
 
-    let (x, y, width) = (area.center_x(), area.center_y(), area.w - 8.0);
+    let x = area.center_x();
+    let y = area.center_y();
+    let width = area.w - 8.0;
     let fonts: &[TextStyle] =
-        if area.h >= 48.0 { &[T18.bold(), T15.bold()] } else { &[T15.bold()] };
+        if area.h >= LARGE_NAME_FROM_H { &[T18.bold(), T15.bold()] } else { &[T15.bold()] };
     let name_style = fitting_style(&item.label, width, fonts).centered().ink(name_color);
-    let (word, shorter) = (&item.state.word, &item.state.note);
+    let word = &item.state.word;
+    let shorter = &item.state.note;
     if word.is_empty() {
         return painter.label((x, y), width, &item.label, name_style);
     }
@@ -272,7 +297,10 @@ fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode
 }
 
 fn draw_stopped(painter: &mut Painter, area: Area, frame: &Frame<'_>) {
-    let (text, button) = area.centered(area.w, 62.0).split_top(26.0, 4.0);
+    const CONTENT_H: f64 = 62.0;
+    const TEXT_H: f64 = 26.0;
+
+    let (text, button) = area.centered(area.w, CONTENT_H).split_top(TEXT_H, 4.0);
     painter.paragraph(text, t!("loop-stopped"), T15.bold().ink(Ink::Failed));
     painter.centered_button(button, t!("inside-plug"), frame.plug_handle());
 }
@@ -288,11 +316,12 @@ struct Wires<'a> {
 
 impl Wires<'_> {
     fn draw_beside(&self, scene: &mut Scene) {
-        let (top, bottom) = (self.places.watch.center_y(), self.places.act.center_y());
+        let top = self.places.watch.center_y();
+        let bottom = self.places.act.center_y();
         let edge = self.component.right();
         let between = (edge + self.api_server.x) / 2.0;
 
-        let source = self.ends.subject.map(|card| (card.x, card.center_y()));
+        let source = self.ends.subject.map(|card| card.left_center());
         let (x, y) = source.unwrap_or((self.api_server.x, top));
         self.draw_watch(scene, [(x, y), (between, y), (between, top), (edge, top)]);
 
@@ -304,6 +333,7 @@ impl Wires<'_> {
 
         let start = (edge, bottom);
         match self.ends.written {
+            // An object that is nearly level with Act gets a straight arrow.
             Some(object) if (object.center_y() - bottom).abs() < object.h * 0.4 => {
                 self.draw_write(scene, &[start, (object.x, bottom)]);
             }
@@ -311,10 +341,8 @@ impl Wires<'_> {
             Some(object) if object.center_y() > y + 20.0 => {
                 let end_y = object.center_y();
                 let bend_x = between - 4.0;
-                self.draw_write(
-                    scene,
-                    &[start, (bend_x, bottom), (bend_x, end_y), (object.x, end_y)],
-                );
+                let points = [start, (bend_x, bottom), (bend_x, end_y), (object.x, end_y)];
+                self.draw_write(scene, &points);
             }
             _ => self.draw_write(scene, &[start, (self.api_server.x, bottom)]),
         }
@@ -323,11 +351,15 @@ impl Wires<'_> {
     fn draw_below(&self, scene: &mut Scene) {
         let top = self.places.watch.center_y();
         let edge = self.component.right();
-        let source = self.ends.subject.map(|card| (card.right(), card.center_y()));
+        let source = self.ends.subject.map(|card| card.right_center());
         let (x, y) = source.unwrap_or((edge, self.api_server.center_y()));
-        self.draw_watch(scene, [(x, y), (edge + 10.0, y), (edge + 10.0, top), (edge, top)]);
+        self.draw_watch(
+            scene,
+            [(x, y), (edge + WATCH_OFFSET, y), (edge + WATCH_OFFSET, top), (edge, top)],
+        );
 
-        let (x, low) = (self.places.act.center_x(), self.component.bottom());
+        let x = self.places.act.center_x();
+        let low = self.component.bottom();
         if self.mode == Mode::Decided {
             let class = format!("wire bold flush {}", Steel::Active.class());
             scene.painter().down(x, self.places.act.bottom(), low, class);
@@ -344,7 +376,7 @@ impl Wires<'_> {
             match self.mode {
                 Mode::Decided if self.ends.has_event => {
                     painter.line(&points, "wire bold flush is-active");
-                    painter.circle(middle.0, middle.1, 7.0, "loop-event");
+                    painter.circle(middle.0, middle.1, EVENT_RADIUS, "loop-event");
                 }
                 Mode::Decided | Mode::Rechecked | Mode::Idle => painter.wire(&points, Look::Normal),
                 Mode::Stopped => {
@@ -357,7 +389,7 @@ impl Wires<'_> {
 
     fn draw_write(&self, scene: &mut Scene, points: &[Point]) {
         reveal(scene, self.mode, step::WRITE, |scene| match self.mode {
-            Mode::Decided => scene.painter().pointed(points, 15.0, "bold flush is-active"),
+            Mode::Decided => scene.painter().pointed(points, BOLD_HEAD, "bold flush is-active"),
             Mode::Rechecked | Mode::Idle => scene.painter().arrow(points, Look::Normal),
             Mode::Stopped => scene.painter().arrow(points, Look::Absent),
         });

@@ -18,11 +18,17 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::TOP;
 use crate::scene::{Scene, Size};
-use crate::shapes::{ChipFill, Look, Steel};
+use crate::shapes::{COMPONENT_RADIUS, ChipFill, Look, STEEL_HEAD, Steel};
 use crate::style::{Ink, T12, T13, T15, T18};
 use crate::text::{fitting_style, width_of};
 
+/// The height of the API server. On a phone, it has its title in a second row.
 const BAR_H: f64 = 32.0;
+const NARROW_BAR_H: f64 = 1.8 * BAR_H;
+const BAR_PADDING: f64 = 12.0;
+/// The height of a row in it, and the width for the handle on a phone.
+const BAR_ROW_H: f64 = 26.0;
+const NARROW_WRITER_W: f64 = 210.0;
 /// The space between etcd and the API server, which the watch events cross.
 const WATCH_H: f64 = 26.0;
 const PADDING: f64 = 8.0;
@@ -102,26 +108,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let is_narrow = frame.is_narrow();
 
     let (bar, component) =
-        frame.body.split_bottom(if is_narrow { 1.8 * BAR_H } else { BAR_H }, WATCH_H);
+        frame.body.split_bottom(if is_narrow { NARROW_BAR_H } else { BAR_H }, WATCH_H);
     frame.beam(&mut scene, component);
 
     // The members keep their data without a quorum, so only the outline shows that etcd is down.
     scene.painter().component_body(component, true);
     if !frame.is_running {
-        scene.painter().rounded(component.padded(-2.5, -2.5), 15.0, "etcd-down");
+        scene.painter().rounded(component.padded(-2.5, -2.5), COMPONENT_RADIUS + 2.0, "etcd-down");
     }
 
-    let inside = component.padded(padding, padding);
-    let (panel, table) = match (is_narrow, parts.members.is_empty()) {
-        (true, false) if inside.h >= 340.0 => inside.split_top(176.0, 4.0),
-        (true, false) => inside.split_top(MEMBERS_H_MIN, 4.0),
-        (true, true) if inside.h >= 340.0 => inside.split_top(110.0, 4.0),
-        (true, true) => inside.split_top(0.0, 0.0),
-        (false, false) => {
-            inside.split_right((inside.w * 0.32).max(raft::width_min(parts.members.len())), PADDING)
-        }
-        (false, true) => inside.split_right((inside.w * 0.19).max(128.0), PADDING),
-    };
+    let (panel, table) = divide(component.padded(padding, padding), is_narrow, parts.members.len());
     let grid = Grid::new(table, component.bottom(), &parts);
     grid.draw(&mut scene, board, &parts);
 
@@ -132,31 +128,59 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     };
     if let Some(api_server) = board.item(API_SERVER) {
         let is_served = api_server.state.mark != StatusIcon::Off;
-        if let Some(x) = write_x.filter(|_| is_served && !is_narrow) {
+        if is_served
+            && !is_narrow
+            && let Some(x) = write_x
+        {
             draw_write_wire(&mut scene, x, [bar.y, component.bottom(), panel.bottom()]);
         }
 
-        let labels = Area { h: if is_narrow { 26.0 } else { bar.h }, ..bar };
-        let (chip, title) = match is_narrow {
-            true => bar.below(labels.bottom() - 4.0).inset(4.0).split_right(210.0, 0.0),
-            false => bar.inset(4.0).split_right(panel.w + 4.0, 0.0),
+        let labels = Area { h: if is_narrow { BAR_ROW_H } else { bar.h }, ..bar };
+        let (chip, title) = if is_narrow {
+            bar.below(labels.bottom() - 4.0).inset(4.0).split_right(NARROW_WRITER_W, 0.0)
+        } else {
+            bar.inset(4.0).split_right(panel.w + 4.0, 0.0)
         };
         let title_end = draw_api_server(&mut scene, api_server, bar, title);
         let free_from = if is_narrow { bar.x } else { title_end };
         let free_to = if is_narrow { bar.right() } else { chip.x };
-        draw_watches(
-            &mut scene,
-            &parts,
-            &grid,
-            Area { x: free_from, w: free_to - free_from, ..labels },
-        );
-        draw_writer(&mut scene, board, chip.centered(chip.w, 26.0));
+        let free = Area { x: free_from, w: free_to - free_from, ..labels };
+        draw_watches(&mut scene, &parts, &grid, free);
+        draw_writer(&mut scene, board, chip.centered(chip.w, BAR_ROW_H));
     }
     frame.finish(scene)
 }
 
-/// Returns the size and the spacing with which the members fit above the keys. If that size is taller
-/// than the pane, the page scrolls.
+/// Divides etcd into the panel with the members or the write, and the table of keys.
+fn divide(inside: Area, is_narrow: bool, members: usize) -> (Area, Area) {
+    const GAP: f64 = 4.0;
+    /// From this height, a phone has space for a higher panel.
+    const TALL_FROM_H: f64 = 340.0;
+    const MEMBERS_H: f64 = 176.0;
+    const WRITE_H: f64 = 110.0;
+    const MEMBERS_W_SHARE: f64 = 0.32;
+    const WRITE_W_SHARE: f64 = 0.19;
+    const WRITE_W_MIN: f64 = 128.0;
+
+    if !is_narrow {
+        let w = match members {
+            0 => (inside.w * WRITE_W_SHARE).max(WRITE_W_MIN),
+            _ => (inside.w * MEMBERS_W_SHARE).max(raft::width_min(members)),
+        };
+        return inside.split_right(w, PADDING);
+    }
+
+    let is_tall = inside.h >= TALL_FROM_H;
+    match members {
+        0 if is_tall => inside.split_top(WRITE_H, GAP),
+        0 => inside.split_top(0.0, 0.0),
+        _ if is_tall => inside.split_top(MEMBERS_H, GAP),
+        _ => inside.split_top(MEMBERS_H_MIN, GAP),
+    }
+}
+
+/// Returns the size and the spacing with which the members fit above the keys. If that size is
+/// taller than the pane, the page scrolls.
 fn fit_members(board: &Board, parts: &Parts<'_>, size: Size) -> (Size, Spacing) {
     /// The height of the frame, the API server and the grid's header.
     const REST_H: f64 = 186.0;
@@ -182,18 +206,23 @@ fn fit_members(board: &Board, parts: &Parts<'_>, size: Size) -> (Size, Spacing) 
     (Size { h: size.h + (usual_h - area.h).max(0.0), ..size }, Spacing::Usual)
 }
 
-/// Draws who made the shown write and what it changed, for an etcd without Raft. Returns the x of the
-/// write's wire.
+/// Draws who made the shown write and what it changed, for an etcd without Raft. Returns the x of
+/// the write's wire.
 fn draw_write_panel(scene: &mut Scene, parts: &Parts<'_>, panel: Area) -> Option<f64> {
+    const AUTHOR_W_SHARE: f64 = 0.45;
+    const AUTHOR_H_SHARE: f64 = 0.42;
+    const ARROW_H: f64 = 22.0;
+
     scene.painter().steel_well(panel);
     let revision = parts.shown()?;
     let (_, value) = parts.values.iter().find(|(_, value)| value.column == revision.column)?;
 
     let inside = panel.padded(PADDING, PADDING);
     let is_wide = inside.w > 2.0 * inside.h;
-    let (author, change) = match is_wide {
-        true => inside.split_left(inside.w * 0.45, PADDING),
-        false => inside.split_bottom(inside.h * 0.42, 0.0),
+    let (author, change) = if is_wide {
+        inside.split_left(inside.w * AUTHOR_W_SHARE, PADDING)
+    } else {
+        inside.split_bottom(inside.h * AUTHOR_H_SHARE, 0.0)
     };
 
     let size = fitting_style(&revision.author, author.w, &[T18.bold(), T15.bold(), T13.bold()]);
@@ -206,20 +235,17 @@ fn draw_write_panel(scene: &mut Scene, parts: &Parts<'_>, panel: Area) -> Option
     let size = fitting_style(caption, change.w - 10.0, &[T15.bold(), T13.bold()]);
     let new_lines = wrap(caption, change.w - 10.0, size.centered().ink(Ink::OnLamp), 2);
     let old_lines = wrap(&value.replaced, change.w, T13.centered().ink(Ink::OnSteelQuiet), 2);
-    let arrow_h = if old_lines.is_empty() { 0.0 } else { 22.0 };
+    let arrow_h = if old_lines.is_empty() { 0.0 } else { ARROW_H };
 
-    let card_h = height_of(&new_lines) + 16.0;
+    let card_h = height_of(&new_lines) + 2.0 * PADDING;
     let block = change.centered(change.w, height_of(&old_lines) + arrow_h + card_h);
     let (old, card) = block.split_top(height_of(&old_lines), arrow_h);
     draw_lines(scene.painter(), old, &old_lines);
     scene.painter().at_step(STORED_STEP, |painter| {
         if arrow_h > 0.0 {
             let x = card.center_x();
-            painter.pointed(
-                &[(x, old.bottom() + 4.0), (x, card.y - 2.0)],
-                9.0,
-                Steel::Active.class(),
-            );
+            let points = [(x, old.bottom() + 4.0), (x, card.y - 2.0)];
+            painter.pointed(&points, STEEL_HEAD, Steel::Active.class());
         }
         painter.steel_part(card, true);
         draw_lines(painter, card, &new_lines);
@@ -232,12 +258,9 @@ fn draw_write_wire(scene: &mut Scene, x: f64, [start, edge, end]: [f64; 3]) {
     scene.painter().at_step(WRITE_STEP, |painter| {
         painter.line(&[(x, start), (x, edge)], "wire bold flush is-active");
         painter.line(&[(x, edge), (x, end)], "wire bold flush steel-active");
-        painter.label(
-            (x + 9.0, (start + edge) / 2.0),
-            62.0,
-            t!("drawing-etcd-write"),
-            T12.bold().ink(Ink::Accent),
-        );
+
+        let at = (x + 9.0, (start + edge) / 2.0);
+        painter.label(at, 62.0, t!("drawing-etcd-write"), T12.bold().ink(Ink::Accent));
     });
 }
 
@@ -248,24 +271,29 @@ fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, bar: Area, title: Area) -
     let text = format!("{} {}", item.label, item.state.word);
     let text = if width_of(&text, style) <= title.w - 10.0 { text.trim_end() } else { &item.label };
 
-    scene.object(item, bar, 13.0, &mut |painter, area| {
+    scene.object(item, bar, COMPONENT_RADIUS, &mut |painter, area| {
         painter.component_body(area, is_running);
-        painter.label((12.0, title.center_y() - bar.y), title.w - 10.0, text, style);
+        painter.label((BAR_PADDING, title.center_y() - bar.y), title.w - 10.0, text, style);
     });
-    bar.x + 12.0 + width_of(text, style)
+    bar.x + BAR_PADDING + width_of(text, style)
 }
 
 /// Draws each watch event below its column, and its resource within `labels` as far as those fit.
 fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area) {
+    /// How far an event's figure reaches to each side of its arrow.
+    const REACH: f64 = 9.0;
+
+    // The shown revision comes first, so that its label gets space.
     let mut watches = parts.watches.clone();
     base::sort::by_key(&mut watches, |(_, column)| !parts.is_shown(*column));
 
     let mut taken: Vec<Area> = Vec::new();
     for (item, column) in watches {
         let is_shown = parts.is_shown(column);
-        let (look, style) = match is_shown {
-            true => (Look::Active, T12.bold().centered().ink(Ink::SteelActive)),
-            false => (Look::Normal, T12.centered().ink(Ink::OnSteelQuiet)),
+        let (look, style) = if is_shown {
+            (Look::Active, T12.bold().centered().ink(Ink::SteelActive))
+        } else {
+            (Look::Normal, T12.centered().ink(Ink::OnSteelQuiet))
         };
         let x = grid.column(column).center_x();
 
@@ -275,13 +303,13 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
         taken.extend(has_label.then_some(label));
 
         let draw = |scene: &mut Scene| {
-            let area = Area { x: x - 9.0, y: labels.y - WATCH_H, w: 18.0, h: WATCH_H };
+            let area = Area { x: x - REACH, y: labels.y - WATCH_H, w: 2.0 * REACH, h: WATCH_H };
             scene.object(item, area, 6.0, &mut |painter, _| {
-                painter.pointed(&[(9.0, 1.0), (9.0, WATCH_H)], 8.0, look.class());
-                painter.circle(9.0, 9.5, 4.6, format!("watch-event {}", look.class()));
+                painter.pointed(&[(REACH, 1.0), (REACH, WATCH_H)], 8.0, look.class());
+                painter.circle(REACH, 9.5, 4.6, format!("watch-event {}", look.class()));
             });
             if has_label {
-                scene.painter().label((label.center_x(), label.center_y()), w, &item.label, style);
+                scene.painter().label(label.center(), w, &item.label, style);
             }
         };
         if is_shown { scene.at_step(WATCH_STEP, draw) } else { draw(scene) }
@@ -296,6 +324,8 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
 /// Draws the handle that writes a ConfigMap, at the right end of an area.
 fn draw_writer(scene: &mut Scene, board: &Board, space: Area) {
     const CHIP_FRAME_W: f64 = 36.0;
+    const CHIP_W_MIN: f64 = 120.0;
+
     let Some(item) = board.item(WRITER) else { return };
     let (Some(Part::Writer(forms)), Some(handle)) = (part_of(item), item.handle(HandleKind::Value))
     else {
@@ -304,7 +334,7 @@ fn draw_writer(scene: &mut Scene, board: &Board, space: Area) {
 
     let width = |text: &str| width_of(text, T12.mono()) + CHIP_FRAME_W;
     let Some(text) = forms.iter().find(|text| width(text) <= space.w) else { return };
-    let (area, _) = space.split_right(width(text).max(space.w.min(120.0)), 0.0);
+    let (area, _) = space.split_right(width(text).max(space.w.min(CHIP_W_MIN)), 0.0);
     scene.object(item, area, 7.0, &mut |painter, area| {
         painter.small_chip(area, text, ChipFill::Plain, Some(handle));
     });

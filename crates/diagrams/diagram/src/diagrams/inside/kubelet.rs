@@ -17,7 +17,7 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::scene::{Scene, Size};
-use crate::shapes::{Control, Look};
+use crate::shapes::{COMPONENT_RADIUS, Control, Look};
 use crate::style::{Ink, T12, T13, T14, T15, T18};
 use crate::text::width_of;
 use columns::Column;
@@ -29,6 +29,22 @@ const STEP_STATUS: usize = 4;
 
 /// From this height, the API server below the node has space to name an assigned Pod.
 const ASSIGNED_POD_FROM_H: f64 = 340.0;
+
+/// From this height, a stacked diagram has a row for the probes.
+const PROBE_ROW_FROM_H: f64 = 420.0;
+const PROBE_ROW_H: f64 = 96.0;
+/// The probes' share of that row, beside a second Pod.
+const PROBES_SHARE: f64 = 0.52;
+/// From this width of the node, the probes are beside the steps.
+const SIDE_FROM_W: f64 = 420.0;
+/// The width that they then have: in a roomy pane, beside one container, and beside several.
+const ROOMY_SIDE_W: f64 = 176.0;
+const SIDE_W: f64 = 156.0;
+const TIGHT_SIDE_W: f64 = 118.0;
+/// The kubelet's share of the node's height, beside the API server and above it.
+const STEEL_SHARE: f64 = 0.44;
+const STACKED_STEEL_SHARE: f64 = 0.45;
+const TITLE_PADDING: f64 = 13.0;
 
 /// A kubelet's items, and how much space there is for them.
 struct Drawing<'a> {
@@ -72,10 +88,17 @@ fn part_of(item: &Item) -> Option<&Part> {
 
 impl Bands {
     fn new(area: Area, steel_share: f64) -> Bands {
-        let caption_h = if area.h >= 190.0 { 22.0 } else { 0.0 };
-        let (steel, rest) = area.split_top((area.h * steel_share).min(150.0), 0.0);
-        let (arrows, rest) = rest.split_top((area.h * 0.1).min(36.0), 0.0);
-        let (pods, rest) = rest.split_top((rest.h - caption_h).min(140.0), 2.0);
+        const CAPTIONS_FROM_H: f64 = 190.0;
+        const CAPTION_H: f64 = 22.0;
+        const STEEL_H_MAX: f64 = 150.0;
+        const ARROWS_SHARE: f64 = 0.1;
+        const ARROWS_H_MAX: f64 = 36.0;
+        const PODS_H_MAX: f64 = 140.0;
+
+        let caption_h = if area.h >= CAPTIONS_FROM_H { CAPTION_H } else { 0.0 };
+        let (steel, rest) = area.split_top((area.h * steel_share).min(STEEL_H_MAX), 0.0);
+        let (arrows, rest) = rest.split_top((area.h * ARROWS_SHARE).min(ARROWS_H_MAX), 0.0);
+        let (pods, rest) = rest.split_top((rest.h - caption_h).min(PODS_H_MAX), 2.0);
         Bands { steel, arrows, pods, captions: Area { h: caption_h, ..rest } }
     }
 }
@@ -95,7 +118,8 @@ impl<'a> Drawing<'a> {
         let probes = parts.find(|item| matches!(part_of(item), Some(Part::Probes { .. })));
 
         let is_roomy = body.is_roomy();
-        let (first, second) = (opened(true), opened(false));
+        let first = opened(true);
+        let second = opened(false);
         Some(Drawing { board, item, kubelet, first, second, probes, is_roomy })
     }
 
@@ -103,18 +127,18 @@ impl<'a> Drawing<'a> {
         let (api_w, gap) = if self.is_roomy { (164.0, 54.0) } else { (108.0, 20.0) };
         let (api, tray) = frame.body.split_left(api_w, gap);
         let padding = if self.is_roomy { 8.0 } else { 5.0 };
-        let bands = Bands::new(tray.padded(padding, padding), 0.44);
+        let bands = Bands::new(tray.padded(padding, padding), STEEL_SHARE);
 
         scene.painter().region(tray, Look::Normal);
         frame.beam(scene, bands.steel);
 
         let has_side = self.probes.is_some() || self.second.is_some();
-        let has_one_container = columns::arrange(self, bands.pods).len() <= 3;
-        let side_w = match (has_side && tray.w >= 420.0, self.is_roomy) {
+        let has_one_container = columns::arrange(self, bands.pods).len() <= columns::FIXED + 1;
+        let side_w = match (has_side && tray.w >= SIDE_FROM_W, self.is_roomy) {
             (false, _) => 0.0,
-            (true, true) => 176.0,
-            (true, false) if has_one_container => 156.0,
-            (true, false) => 118.0,
+            (true, true) => ROOMY_SIDE_W,
+            (true, false) if has_one_container => SIDE_W,
+            (true, false) => TIGHT_SIDE_W,
         };
         let (side, main) = bands.pods.split_right(side_w, if side_w > 0.0 { 6.0 } else { 0.0 });
         let columns = columns::arrange(self, main.inset(if self.is_roomy { 20.0 } else { 5.0 }));
@@ -132,20 +156,17 @@ impl<'a> Drawing<'a> {
             probes::draw_panel(scene, self, panel);
 
             let second = pods::draw_second(scene, self, side, bands.captions);
-            let target = second.or(probed).filter(|it| it.right() > side.center_x() + 12.0);
+            let target =
+                second.or(probed).filter(|container| container.right() > side.center_x() + 12.0);
             let end = target.map_or(bands.pods.y, |container| container.y);
-            probes::draw_arrows(
-                scene.painter(),
-                self,
-                Area { x: side.x, w: side.w, ..bands.arrows },
-                end,
-            );
+            let arrows = Area { x: side.x, w: side.w, ..bands.arrows };
+            probes::draw_arrows(scene.painter(), self, arrows, end);
         }
         api_side::draw_column(scene, self, api, bands.steel);
     }
 
     fn draw_stacked(&self, scene: &mut Scene, frame: &Frame<'_>) {
-        let is_tall = frame.body.h >= 420.0;
+        let is_tall = frame.body.h >= PROBE_ROW_FROM_H;
         let (api_h, gap) = if is_tall {
             (110.0, 20.0)
         } else if frame.body.h >= ASSIGNED_POD_FROM_H {
@@ -158,14 +179,14 @@ impl<'a> Drawing<'a> {
         let mut inside = tray.padded(5.0, 5.0);
         scene.painter().region(tray, Look::Normal);
         if is_tall && (self.probes.is_some() || self.second.is_some()) {
-            let (row, above) = inside.split_bottom(96.0, 4.0);
+            let (row, above) = inside.split_bottom(PROBE_ROW_H, 4.0);
             self.draw_probe_row(scene, row);
             inside = above;
         } else if frame.body.h >= ASSIGNED_POD_FROM_H && self.second.is_none() {
             inside = probes::draw_strip(scene, self, inside);
         }
 
-        let bands = Bands::new(inside, 0.45);
+        let bands = Bands::new(inside, STACKED_STEEL_SHARE);
         let columns = columns::arrange(self, bands.pods.inset(5.0));
         frame.beam(scene, bands.steel);
         self.draw_component(scene, frame, bands.steel, bands.steel.w);
@@ -175,7 +196,7 @@ impl<'a> Drawing<'a> {
 
     fn draw_probe_row(&self, scene: &mut Scene, row: Area) {
         let (panel, pod) = match self.second {
-            Some(_) => row.split_left(row.w * 0.52, 26.0),
+            Some(_) => row.split_left(row.w * PROBES_SHARE, 26.0),
             None => (row, row),
         };
         if self.probes.is_some() {
@@ -195,30 +216,26 @@ impl<'a> Drawing<'a> {
     /// Draws the kubelet's body with its title, which has `title_w` at most.
     fn draw_component(&self, scene: &mut Scene, frame: &Frame<'_>, area: Area, title_w: f64) {
         let is_running = self.kubelet.is_running;
-        scene.object(self.item, area, 13.0, &mut |painter, local| {
+        scene.object(self.item, area, COMPONENT_RADIUS, &mut |painter, local| {
             painter.component_body(local, is_running);
 
             let (y, size) = if self.is_roomy { (19.0, T18) } else { (14.0, T14) };
-            let (ink, quiet) = match is_running {
-                true => (Ink::OnSteel, Ink::OnSteelQuiet),
-                false => (Ink::Normal, Ink::Failed),
+            let (ink, quiet) = if is_running {
+                (Ink::OnSteel, Ink::OnSteelQuiet)
+            } else {
+                (Ink::Normal, Ink::Failed)
             };
             let style = size.bold().ink(ink);
             let width = if is_running { title_w } else { local.w } - 24.0;
-            painter.label((13.0, y), width, &self.item.label, style);
+            painter.label((TITLE_PADDING, y), width, &self.item.label, style);
 
             let name_w = width_of(&self.item.label, style) + 6.0;
-            let word = &self.item.state.word;
-            painter.name(
-                (13.0 + name_w, y),
-                width - name_w,
-                word,
-                size.bold_if(!is_running).ink(quiet),
-            );
+            let style = size.bold_if(!is_running).ink(quiet);
+            painter.name((TITLE_PADDING + name_w, y), width - name_w, &self.item.state.word, style);
         });
 
         if !is_running {
-            self.draw_stopped(scene, frame, area.below(area.y + 26.0).padded(13.0, 2.0));
+            self.draw_stopped(scene, frame, area.below(area.y + 26.0).padded(TITLE_PADDING, 2.0));
         }
     }
 
@@ -243,12 +260,8 @@ impl<'a> Drawing<'a> {
         let right = columns.first().map_or(area.right(), |column| column.area.center_x());
         let at = (area.x + 2.0, area.center_y());
         if area.h >= 16.0 {
-            scene.painter().label_if_fits(
-                at,
-                right - at.0 - 6.0,
-                &self.kubelet.node,
-                T13.bold().quiet(),
-            );
+            let w = right - at.0 - 6.0;
+            scene.painter().label_if_fits(at, w, &self.kubelet.node, T13.bold().quiet());
         }
     }
 

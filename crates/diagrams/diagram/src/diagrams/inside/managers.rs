@@ -17,11 +17,14 @@ use crate::text::{fitting_style, width_of};
 
 /// The height of the API server's title.
 pub const TITLE_H: f64 = 26.0;
+/// The least height of a diagram on a phone, and in a wider pane.
+const STACKED_H_MIN: f64 = 536.0;
+const WIDE_H_MIN: f64 = 262.0;
 
 /// Returns a pane's size, made taller if the layout can't fit in it. The page then scrolls.
 pub fn tall_enough(board: &Board, size: Size) -> Size {
     let area = Area::of(board, size);
-    let height_min = if area.w < WIDE_FROM { 536.0 } else { 262.0 };
+    let height_min = if area.w < WIDE_FROM { STACKED_H_MIN } else { WIDE_H_MIN };
     Size { h: size.h + (height_min - area.h).max(0.0), ..size }
 }
 
@@ -61,12 +64,10 @@ impl Painter {
                 self.label((x, y), width, kind, size.quiet());
                 self.label((x + name_x(size), y), width, name, size.bold());
             }
-            None => self.name(
-                (x, y),
-                width,
-                name,
-                fitting_style(name, width, &[T13.bold(), T12.bold()]),
-            ),
+            None => {
+                let style = fitting_style(name, width, &[T13.bold(), T12.bold()]);
+                self.name((x, y), width, name, style);
+            }
         }
     }
 

@@ -17,7 +17,7 @@ use super::Frame;
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::scene::{Scene, Size};
-use crate::shapes::Look;
+use crate::shapes::{Look, THIN_HEAD};
 use crate::style::T12;
 use crate::text::width_of;
 use arrange::Plan;
@@ -29,6 +29,8 @@ const PATH_H_MAX: f64 = 270.0;
 const LEGEND_H: f64 = 22.0;
 /// The key that Follow uses for the terminal.
 const TERMINAL: &str = "client/kubectl";
+/// The gap between two paths.
+const PATHS_GAP: f64 = 11.0;
 
 /// One request on the board.
 #[derive(Clone, Copy)]
@@ -51,7 +53,9 @@ pub fn layout(board: &Board, size: Size) -> Scene {
         request.draw(&mut scene, &arrange::column(request, body));
     } else if let Some(pair) = with_last_success(request, body) {
         scene.painter().across(body.x, body.right(), body.center_y(), "divider");
-        pair.iter().for_each(|(request, plan)| request.draw(&mut scene, plan));
+        for (request, plan) in pair.iter() {
+            request.draw(&mut scene, plan);
+        }
     } else {
         let has_legend = body.h >= PATH_H_MAX + LEGEND_H && request.path.is_sent;
         let area = body.centered(body.w, PATH_H_MAX + if has_legend { LEGEND_H } else { 0.0 });
@@ -76,8 +80,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
 /// Arranges the last success above a failed request, if there is one and both fit.
 fn with_last_success(request: Request<'_>, body: Area) -> Option<[(Request<'_>, Plan); 2]> {
-    let success = Request::find(request.board, true).filter(|_| body.h >= TWO_PATHS_FROM)?;
-    let rows = body.centered(body.w, 2.0 * PATH_H_MAX).rows(&[1.0, 1.0], 11.0);
+    if body.h < TWO_PATHS_FROM {
+        return None;
+    }
+    let success = Request::find(request.board, true)?;
+    let rows = body.centered(body.w, 2.0 * PATH_H_MAX).rows(&[1.0, 1.0], PATHS_GAP);
 
     let mut plans =
         [arrange::beside_card(success, rows[0])?, arrange::beside_card(request, rows[1])?];
@@ -88,12 +95,18 @@ fn with_last_success(request: Request<'_>, body: Area) -> Option<[(Request<'_>, 
 
 fn draw_legend(scene: &mut Scene, row: Area) {
     const ARROW_W: f64 = 30.0;
-    let (lookup, request) = (t!("drawing-path-legend-lookup"), t!("drawing-path-legend-request"));
-    let (second, rest) = row.split_right(ARROW_W + 8.0 + width_of(request, T12), 18.0);
-    let (first, _) = rest.split_right(ARROW_W + 8.0 + width_of(lookup, T12), 0.0);
+    /// The width of an entry apart from its text.
+    const ENTRY_W: f64 = ARROW_W + 8.0;
+    const GAP: f64 = 18.0;
 
-    let (painter, y) = (scene.painter(), row.center_y() + 2.0);
-    painter.pointed(&[(first.x, y), (first.x + ARROW_W, y)], 8.0, "looks-up");
+    let lookup = t!("drawing-path-legend-lookup");
+    let request = t!("drawing-path-legend-request");
+    let (second, rest) = row.split_right(ENTRY_W + width_of(request, T12), GAP);
+    let (first, _) = rest.split_right(ENTRY_W + width_of(lookup, T12), 0.0);
+
+    let painter = scene.painter();
+    let y = row.center_y() + 2.0;
+    painter.pointed(&[(first.x, y), (first.x + ARROW_W, y)], THIN_HEAD, "looks-up");
     painter.request_arrow(&[(second.x, y), (second.x + ARROW_W, y)], Look::Normal);
     for (area, label) in [(first, lookup), (second, request)] {
         painter.label((area.x + ARROW_W + 6.0, y), area.w, label, T12.quiet());
@@ -150,19 +163,24 @@ impl<'a> Request<'a> {
 
 /// Returns a vertical wire between two areas, with a bend if they aren't above each other.
 fn vertical_wire(from: Area, to: Area) -> Vec<Point> {
+    /// The least distance between a straight wire and the corners of its areas.
+    const CORNER: f64 = 22.0;
+
     let is_down = from.y < to.y;
     let (start, end) =
         if is_down { (from.bottom() + 2.0, to.y - 1.0) } else { (from.y - 2.0, to.bottom() + 2.0) };
-    let (left, right) = (from.x.max(to.x), from.right().min(to.right()));
-    if right - left >= 44.0 {
+    let left = from.x.max(to.x);
+    let right = from.right().min(to.right());
+    if right - left >= 2.0 * CORNER {
         // Left of the middle, it stays clear of a node's name.
-        let x = left + ((right - left) * 0.35).max(22.0);
+        let x = left + ((right - left) * 0.35).max(CORNER);
         return vec![(x, start), (x, end)];
     }
 
-    let (from_x, to_x) = match from.x < to.x {
-        true => (from.x + from.w * 0.4, to.x + 30.0),
-        false => (from.x + 24.0, to.right() - 24.0),
+    let (from_x, to_x) = if from.x < to.x {
+        (from.x + from.w * 0.4, to.x + 30.0)
+    } else {
+        (from.x + 24.0, to.right() - 24.0)
     };
     let lane = if is_down { start + 6.0 } else { end + 13.0 };
     vec![(from_x, start), (from_x, lane), (to_x, lane), (to_x, end)]
@@ -170,13 +188,17 @@ fn vertical_wire(from: Area, to: Area) -> Vec<Point> {
 
 /// Returns a horizontal wire between two areas, with a bend if they aren't beside each other.
 fn horizontal_wire(from: Area, to: Area) -> Vec<Point> {
+    /// The height that the areas must share for a straight wire.
+    const OVERLAP_MIN: f64 = 16.0;
+
     let (start, end) = if from.x < to.x {
         (from.right() + 2.0, to.x - 1.0)
     } else {
         (from.x - 2.0, to.right() + 1.0)
     };
-    let (top, bottom) = (from.y.max(to.y), from.bottom().min(to.bottom()));
-    if bottom - top >= 16.0 {
+    let top = from.y.max(to.y);
+    let bottom = from.bottom().min(to.bottom());
+    if bottom - top >= OVERLAP_MIN {
         let y = (top + bottom) / 2.0;
         return vec![(start, y), (end, y)];
     }

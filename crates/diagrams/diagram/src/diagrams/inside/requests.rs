@@ -4,29 +4,37 @@ use std::rc::Rc;
 
 use protocol::Item;
 
+use super::{PILL_FRAME_W, STATUS_PILL_FRAME_W};
 use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Look, PillStyle};
+use crate::shapes::{Look, PillStyle, STATUS_PILL_H};
 use crate::style::TextStyle;
 use crate::text::width_of;
+
+/// The length of a request's arrowhead.
+const REQUEST_HEAD: f64 = 12.0;
 
 impl Painter {
     /// Draws the thick arrow of a request, along which its packet travels.
     pub(super) fn request_arrow(&mut self, points: &[Point], look: Look) {
-        self.pointed(points, 12.0, &format!("carries flush {}", look.class()));
+        self.pointed(points, REQUEST_HEAD, &format!("carries flush {}", look.class()));
         self.traveler(points, look.class());
     }
 
     /// Centers a label in an area. One that is too wide breaks at a space, or before its port.
     pub(super) fn wrapped_label(&mut self, area: Area, text: &str, style: TextStyle) {
         let style = style.centered();
-        let (x, y) = (area.center_x(), area.center_y());
+        let (x, y) = area.center();
         let fits = |line: &str| width_of(line, style) <= area.w;
+        if fits(text) {
+            return self.name((x, y), area.w, text, style);
+        }
+
         let at_space = text.rsplit_once(' ').filter(|(first, second)| fits(first) && fits(second));
         let at_port = text.rfind(':').map(|at| text.split_at(at));
 
-        match at_space.or(at_port).filter(|_| !fits(text)) {
+        match at_space.or(at_port) {
             Some((first, second)) => {
                 let offset = style.size() * 0.58;
                 self.name((x, y - offset), area.w, first, style);
@@ -41,8 +49,8 @@ impl Painter {
 pub fn pill_frame_w(height: f64) -> f64 {
     match height {
         48.0.. => 56.0,
-        36.0.. => 44.0,
-        _ => 37.0,
+        STATUS_PILL_H.. => STATUS_PILL_FRAME_W,
+        _ => PILL_FRAME_W,
     }
 }
 

@@ -17,7 +17,7 @@ use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::{Scene, Size};
-use crate::shapes::{Badge, Steel};
+use crate::shapes::{Badge, HEAD, INNER_RADIUS, Steel};
 use crate::style::{Ink, T12, T13, T14, T18, TextStyle};
 use crate::text::width_of;
 
@@ -25,7 +25,13 @@ use crate::text::width_of;
 const PADDING: f64 = 7.0;
 /// The space for the arrow on which a Pod returns to the queue.
 const RETURN_H: f64 = 14.0;
-const WELL_RADIUS: f64 = 9.0;
+const WELL_RADIUS: f64 = INNER_RADIUS;
+/// The space beside the title of a stage.
+const TITLE_PADDING: f64 = 9.0;
+/// The height of a stage's header, with and without a caption, and the y of that caption.
+const CAPTIONED_HEADER_H: f64 = 50.0;
+const HEADER_H: f64 = 28.0;
+const CAPTION_Y: f64 = 39.0;
 /// The least size of the component at which its stages and filters have captions.
 const CAPTIONS_FROM: Size = Size { w: 680.0, h: 260.0 };
 
@@ -58,7 +64,8 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     frame.beam(&mut scene, frame.body);
 
     let drawing = Drawing::new(board, frame.body);
-    let is_stopped = drawing.as_ref().is_some_and(|it| it.cycle.outcome == Outcome::Stopped);
+    let is_stopped =
+        drawing.as_ref().is_some_and(|drawing| drawing.cycle.outcome == Outcome::Stopped);
     scene.painter().component_body(frame.body, !is_stopped);
 
     let inside = frame.body.padded(PADDING, PADDING);
@@ -102,13 +109,14 @@ impl<'a> Drawing<'a> {
     }
 
     fn header_h(&self) -> f64 {
-        if self.has_captions { 50.0 } else { 28.0 }
+        if self.has_captions { CAPTIONED_HEADER_H } else { HEADER_H }
     }
 
     /// Draws a stage's title at the top left of its area. Returns the x where it ends.
     fn title(&self, painter: &mut Painter, area: Area, title: &str) -> f64 {
         let y = if self.has_captions { 17.0 } else { 14.0 };
-        let style = if self.is_roomy { T18 } else { T14 }.bold().ink(Ink::OnSteel);
+        let size = if self.is_roomy { T18 } else { T14 };
+        let style = size.bold().ink(Ink::OnSteel);
         painter.label((area.x, area.y + y), area.w, title, style);
         area.x + width_of(title, style)
     }
@@ -116,12 +124,8 @@ impl<'a> Drawing<'a> {
     /// Draws the caption below a stage's title, if there is space for captions.
     fn caption(&self, painter: &mut Painter, area: Area, text: &str) {
         if self.has_captions {
-            painter.label_if_fits(
-                (area.x, area.y + 39.0),
-                area.w,
-                text,
-                T12.ink(Ink::OnSteelQuiet),
-            );
+            let at = (area.x, area.y + CAPTION_Y);
+            painter.label_if_fits(at, area.w, text, T12.ink(Ink::OnSteelQuiet));
         }
     }
 
@@ -135,7 +139,7 @@ impl<'a> Drawing<'a> {
             stages.h -= RETURN_H;
         }
         let card = queue::draw_column(scene, self, queue);
-        let source = card.map(|card| (card.right(), card.center_y()));
+        let source = card.map(|card| card.right_center());
         let winner = lanes::draw(scene, self, stages, source);
         self.draw_bind_column(scene, bind, winner);
 
@@ -143,53 +147,55 @@ impl<'a> Drawing<'a> {
             let y = area.bottom() - 5.0;
             let way = [(bind.x, y), (queue.right() + 1.0, y)];
             scene.painter().at_step(STEP_BIND + 1, |painter| {
-                painter.pointed(&way, 10.0, Steel::Failed.class());
+                painter.pointed(&way, HEAD, Steel::Failed.class());
             });
         }
     }
 
     fn draw_stacked(&self, scene: &mut Scene, area: Area) {
-        let is_tall = area.h >= 330.0;
-        let (queue, rest) = area.split_top(if is_tall { 104.0 } else { 40.0 }, 4.0);
-        let (bind, stages) = rest.split_bottom(if is_tall { 50.0 } else { 28.0 }, 6.0);
+        const TALL_FROM_H: f64 = 330.0;
+
+        let (queue_h, bind_h) = if area.h >= TALL_FROM_H { (104.0, 50.0) } else { (40.0, 28.0) };
+        let (queue, rest) = area.split_top(queue_h, 4.0);
+        let (bind, stages) = rest.split_bottom(bind_h, 6.0);
 
         queue::draw_row(scene, self, queue);
         lanes::draw(scene, self, stages, None);
         self.draw_bind_row(scene, bind);
     }
 
+    /// Returns the width of the Bind stage, which follows the names in it within limits.
     fn bind_w(&self) -> f64 {
+        let (padding, w_min, w_max) =
+            if self.is_roomy { (32.0, 112.0, 170.0) } else { (20.0, 68.0, 104.0) };
         let pod = self.pod.map_or("", |pod| &pod.label);
-        let (names_w, limits) = match self.is_roomy {
-            true => (
-                width_of(pod, T13.bold()).max(width_of(&self.cycle.node, T13.bold())),
-                (112.0, 170.0),
-            ),
-            false => (
-                width_of(pod, T12.bold()).max(width_of(&self.cycle.node, T12.bold())),
-                (68.0, 104.0),
-            ),
-        };
-        (names_w + if self.is_roomy { 32.0 } else { 20.0 }).clamp(limits.0, limits.1)
+        let names_w =
+            width_of(pod, self.name_style()).max(width_of(&self.cycle.node, self.name_style()));
+        (names_w + padding).clamp(w_min, w_max)
     }
 
     /// Draws the Pod above its node. `winner` is where the chosen node's lane ends.
     fn draw_bind_column(&self, scene: &mut Scene, well: Area, winner: Option<(f64, f64)>) {
+        const ARROW_H_MIN: f64 = 46.0;
+        /// How far below the Pod its cross is, and the greatest height of the text below that.
+        const REFUSAL_DROP: f64 = 34.0;
+        const REFUSAL_TEXT_H: f64 = 52.0;
+
         let Some(item) = self.board.item(BIND) else { return };
         let (pill_h, node_h) = if self.is_roomy { (32.0, 42.0) } else { (26.0, 32.0) };
         let inside = well.below(well.y + self.header_h()).padded(5.0, 5.0);
 
         // The node is level with its lane, unless that leaves no space for the arrow.
         let lowest = inside.bottom() - node_h / 2.0;
-        let highest = (inside.y + pill_h + 46.0 + node_h / 2.0).min(lowest);
+        let highest = (inside.y + pill_h + ARROW_H_MIN + node_h / 2.0).min(lowest);
         let node_y = winner.map_or(lowest, |(_, y)| y.clamp(highest, lowest));
         let node = Area { y: node_y - node_h / 2.0, h: node_h, ..inside };
         let pill = Area { h: pill_h, ..inside };
 
         scene.object(item, well, WELL_RADIUS, &mut |painter, local| {
             painter.steel_well(local);
-            self.title(painter, local.inset(9.0), &item.label);
-            self.caption(painter, local.inset(9.0), &item.state.word);
+            self.title(painter, local.inset(TITLE_PADDING), &item.label);
+            self.caption(painter, local.inset(TITLE_PADDING), &item.state.word);
         });
         if self.cycle.outcome == Outcome::None {
             return;
@@ -200,9 +206,10 @@ impl<'a> Drawing<'a> {
             if let Some((from, y)) = winner {
                 let bend = well.x - 3.0;
                 let way = [(from, y), (bend, y), (bend, node_y), (node.x, node_y)];
-                match (y - node_y).abs() < node_h / 2.0 - 5.0 {
-                    true => painter.pointed(&[(from, y), (node.x, y)], 11.0, "lane steel-active"),
-                    false => painter.line(&way, "wire lane steel-active"),
+                if (y - node_y).abs() < node_h / 2.0 - 5.0 {
+                    painter.pointed(&[(from, y), (node.x, y)], 11.0, "lane steel-active")
+                } else {
+                    painter.line(&way, "wire lane steel-active")
                 }
             }
             self.draw_bound_pod(painter, pill);
@@ -212,38 +219,38 @@ impl<'a> Drawing<'a> {
             match self.cycle.outcome {
                 Outcome::Bound => painter.steel_arrow(&way, Steel::Active),
                 Outcome::Requeued if self.cycle.node.is_empty() => {
-                    let y = pill.bottom() + 34.0;
+                    let y = pill.bottom() + REFUSAL_DROP;
                     painter.line(&[way[0], (x, y)], "wire is-absent steel-idle");
                     painter.badge((x, y), 14.0, Badge::Refused);
 
                     let style = T12.bold().ink(Ink::SteelFailed);
-                    let text = inside.below((y + 18.0).max(inside.bottom() - 52.0));
+                    let text = inside.below((y + 18.0).max(inside.bottom() - REFUSAL_TEXT_H));
                     return painter.paragraph(text, t!("scheduler-label-requeued"), style);
                 }
-                _ => painter.pointed(&way, 10.0, "is-absent steel-idle"),
+                _ => painter.pointed(&way, HEAD, "is-absent steel-idle"),
             }
             self.draw_node(painter, node);
         });
     }
 
     fn draw_bind_row(&self, scene: &mut Scene, well: Area) {
+        const TITLE_W: f64 = 44.0;
+        const PILL_H_MAX: f64 = 32.0;
+        const ARROW_W: f64 = 36.0;
+
         let Some(item) = self.board.item(BIND) else { return };
         scene.object(item, well, WELL_RADIUS, &mut |painter, local| {
             painter.steel_well(local);
-            let (title, rest) = local.inset(9.0).split_left(44.0, 0.0);
-            painter.label(
-                (title.x, title.center_y()),
-                title.w,
-                &item.label,
-                T14.bold().ink(Ink::OnSteel),
-            );
+            let (title, rest) = local.inset(TITLE_PADDING).split_left(TITLE_W, 0.0);
+            painter.label(title.left_center(), title.w, &item.label, T14.bold().ink(Ink::OnSteel));
             if self.cycle.outcome == Outcome::None {
                 return;
             }
 
             let columns =
-                rest.centered(rest.w, (rest.h - 4.0).min(32.0)).columns(&[1.0, 1.0], 36.0);
-            let (pill, node) = (columns[0], columns[1]);
+                rest.centered(rest.w, (rest.h - 4.0).min(PILL_H_MAX)).columns(&[1.0, 1.0], ARROW_W);
+            let pill = columns[0];
+            let node = columns[1];
             let y = rest.center_y();
             let way = [(pill.right() + 4.0, y), (node.x - 3.0, y)];
             painter.at_step(STEP_BIND, |painter| self.draw_bound_pod(painter, pill));
@@ -251,12 +258,12 @@ impl<'a> Drawing<'a> {
                 match self.cycle.outcome {
                     Outcome::Bound => painter.steel_arrow(&way, Steel::Active),
                     Outcome::Requeued if self.cycle.node.is_empty() => {
-                        painter.badge((pill.right() + 18.0, y), 11.0, Badge::Refused);
+                        painter.badge((pill.right() + ARROW_W / 2.0, y), 11.0, Badge::Refused);
                         let style = T12.bold().ink(Ink::SteelFailed);
                         let text = t!("scheduler-label-requeued");
                         return painter.label((node.x, y), node.w, text, style);
                     }
-                    _ => painter.pointed(&way, 10.0, "is-absent steel-idle"),
+                    _ => painter.pointed(&way, HEAD, "is-absent steel-idle"),
                 }
                 self.draw_node(painter, node);
             });
@@ -270,27 +277,23 @@ impl<'a> Drawing<'a> {
     fn draw_bound_pod(&self, painter: &mut Painter, pill: Area) {
         let Some(pod) = self.pod else { return };
         painter.rounded(pill, pill.h / 2.0, "cycle-pod");
-        painter.name(
-            (pill.center_x(), pill.center_y()),
-            pill.w - 10.0,
-            &pod.label,
-            self.name_style(),
-        );
+        painter.name(pill.center(), pill.w - 10.0, &pod.label, self.name_style());
     }
 
     /// Draws the chosen node: filled if the Pod is bound to it, and otherwise dashed.
     fn draw_node(&self, painter: &mut Painter, area: Area) {
         let is_bound = self.cycle.outcome == Outcome::Bound;
-        let (fill, ink) = match is_bound {
-            true => ("steel-fill steel-active", Ink::OnLamp),
-            false => ("steel-waiting", Ink::OnSteel),
+        let (fill, ink) = if is_bound {
+            ("steel-fill steel-active", Ink::OnLamp)
+        } else {
+            ("steel-waiting", Ink::OnSteel)
         };
         painter.rounded(area, WELL_RADIUS - 1.0, fill);
 
         let name = &self.cycle.node;
         let is_large = self.is_roomy && width_of(name, T18.bold()) <= area.w - 12.0;
         let style = (if is_large { T18.bold().centered() } else { self.name_style() }).ink(ink);
-        painter.name((area.center_x(), area.center_y()), area.w - 8.0, name, style);
+        painter.name(area.center(), area.w - 8.0, name, style);
     }
 
     fn is_only_feasible(&self, lane: &Lane) -> bool {

@@ -10,12 +10,21 @@ use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::width_of;
 
 const STYLE: TextStyle = T12;
-const OPEN_CLASS: TextStyle = T12.bold();
+const OPEN_STYLE: TextStyle = T12.bold();
 const GAP: f64 = 4.0;
 /// The padding inside the box of a node or the control plane.
 const TRAY_PADDING: f64 = 3.0;
 /// The maximum width that a node's name can add to its box.
 const NODE_NAME_W_MAX: f64 = 90.0;
+/// The most that spare width adds to a chip.
+const CHIP_GROWTH_MAX: f64 = 40.0;
+/// The width of a chip, and of a box's title, apart from the text.
+const CHIP_MARGINS: f64 = 12.0;
+const TITLE_MARGINS: f64 = 10.0;
+const TRAY_RADIUS: f64 = 8.0;
+const CHIP_RADIUS: f64 = 6.0;
+/// The number of components at [`Detail::Neighbors`].
+const NEIGHBORS: usize = 3;
 
 /// How much the strip says. Each level leaves out something of the one before.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,7 +76,7 @@ pub fn draw(scene: &mut Scene, row: Area, open: View, frame: &Frame) -> Option<A
 
     // Share the spare width equally among the chips. An empty box counts as one chip.
     let stretchy: usize = trays.iter().map(|tray| tray.chips.len().max(1)).sum();
-    let extra = ((row.w - width(&trays)) / stretchy as f64).clamp(0.0, 40.0);
+    let extra = ((row.w - width(&trays)) / stretchy as f64).clamp(0.0, CHIP_GROWTH_MAX);
 
     let mut rest = row;
     let mut open_chip = None;
@@ -97,19 +106,22 @@ fn draw_back_link(scene: &mut Scene, row: Area) -> Area {
 fn trays(open: View, frame: &Frame, detail: Detail) -> Vec<Tray> {
     let mut components = frame.components.as_slice();
     if detail == Detail::Neighbors {
-        let at = components.iter().position(|it| it.view == open).unwrap_or(components.len());
-        let first = at.saturating_sub(1).min(components.len().saturating_sub(3));
-        components = &components[first..components.len().min(first + 3)];
+        let at = components.iter().position(|other| other.view == open).unwrap_or(components.len());
+        let first = at.saturating_sub(1).min(components.len().saturating_sub(NEIGHBORS));
+        components = &components[first..components.len().min(first + NEIGHBORS)];
     }
 
+    let chip = |&component: &Component| Chip {
+        component,
+        label: label(component.view, detail),
+        is_open: component.view == open,
+    };
     let tray = |title: &str, is_on_node: bool| Tray {
         title: if detail < Detail::NoTitles { title.into() } else { String::new() },
-        chips: (components.iter().filter(|it| runs_on_node(it.view) == is_on_node))
-            .map(|it| Chip {
-                component: *it,
-                label: label(it.view, detail),
-                is_open: it.view == open,
-            })
+        chips: components
+            .iter()
+            .filter(|component| runs_on_node(component.view) == is_on_node)
+            .map(chip)
             .collect(),
         link: None,
     };
@@ -166,7 +178,7 @@ fn label(view: View, detail: Detail) -> &'static str {
 
 impl Chip {
     fn width(&self) -> f64 {
-        width_of(self.label, OPEN_CLASS) + 12.0
+        width_of(self.label, OPEN_STYLE) + CHIP_MARGINS
     }
 }
 
@@ -174,7 +186,7 @@ impl Tray {
     fn title_width(&self) -> f64 {
         match self.title.as_str() {
             "" => 0.0,
-            title => width_of(title, STYLE).min(NODE_NAME_W_MAX) + 10.0,
+            title => width_of(title, STYLE).min(NODE_NAME_W_MAX) + TITLE_MARGINS,
         }
     }
 
@@ -185,10 +197,15 @@ impl Tray {
 
     /// Draws the box with each chip `extra` wider. Returns the open component's area, if it's here.
     fn draw(&self, scene: &mut Scene, area: Area, extra: f64, node: &str) -> Option<Area> {
-        scene.painter().rounded(area, 8.0, "fill-tray");
+        scene.painter().rounded(area, TRAY_RADIUS, "fill-tray");
         if let Some((label, target)) = &self.link {
-            let center = (area.center_x(), area.center_y());
-            scene.painter().name(center, area.w - 10.0, &self.title, T12.quiet().centered());
+            let center = area.center();
+            scene.painter().name(
+                center,
+                area.w - TITLE_MARGINS,
+                &self.title,
+                T12.quiet().centered(),
+            );
             scene.lead(area, label, target.clone());
             return None;
         }
@@ -196,12 +213,8 @@ impl Tray {
         let (title, mut rest) =
             area.padded(TRAY_PADDING, TRAY_PADDING).split_left(self.title_width(), 0.0);
         if !self.title.is_empty() {
-            scene.painter().name(
-                (title.x + 4.0, title.center_y()),
-                title.w - 10.0,
-                &self.title,
-                T12.quiet(),
-            );
+            let at = (title.x + 4.0, title.center_y());
+            scene.painter().name(at, title.w - TITLE_MARGINS, &self.title, T12.quiet());
         }
 
         let mut open = None;
@@ -223,8 +236,8 @@ fn draw_chip(scene: &mut Scene, area: Area, chip: &Chip, node: &str) {
         (false, true) => ("strip-chip", T12.centered()),
         (false, false) => ("strip-chip stopped", T12.centered().ink(Ink::Failed)),
     };
-    scene.painter().rounded(area, 6.0, fill);
-    scene.painter().label((area.center_x(), area.center_y()), area.w, chip.label, text);
+    scene.painter().rounded(area, CHIP_RADIUS, fill);
+    scene.painter().label(area.center(), area.w, chip.label, text);
 
     if !chip.is_open {
         let focus = runs_on_node(view).then(|| format!("node/{node}"));

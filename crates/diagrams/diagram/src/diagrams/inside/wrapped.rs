@@ -1,9 +1,13 @@
-//! Breaks names such as `replicaset-controller` or `ClusterRoleBinding` into lines, instead of cutting them.
+//! Breaks names such as `replicaset-controller` or `ClusterRoleBinding` into lines, instead of
+//! cutting them.
 
 use crate::area::Area;
 use crate::painter::Painter;
 use crate::style::{Anchor, TextStyle};
-use crate::text::{break_lines, fit};
+use crate::text::{ROUNDING, break_lines, fit};
+
+/// The space between two lines.
+const LEADING: f64 = 3.5;
 
 /// A line of text with its style.
 pub type Line = (String, TextStyle);
@@ -11,12 +15,12 @@ pub type Line = (String, TextStyle);
 /// Breaks a text into at most `lines_max` lines, and shortens those that are still too wide.
 pub fn wrap(text: &str, width: f64, style: TextStyle, lines_max: usize) -> Vec<Line> {
     let lines = break_lines(text, width, style, lines_max);
-    lines.iter().map(|line| (fit(line.trim_end(), width + 0.01, style), style)).collect()
+    lines.iter().map(|line| (fit(line.trim_end(), width + ROUNDING, style), style)).collect()
 }
 
 /// Returns the height of some lines.
 pub fn height_of(lines: &[Line]) -> f64 {
-    lines.iter().map(|(_, class)| pitch(*class)).sum()
+    lines.iter().map(|(_, style)| pitch(*style)).sum()
 }
 
 /// Draws lines in the vertical middle of an area. Centered lines are centered in it.
@@ -31,5 +35,5 @@ pub fn draw_lines(painter: &mut Painter, area: Area, lines: &[Line]) {
 }
 
 fn pitch(style: TextStyle) -> f64 {
-    style.size() + 3.5
+    style.size() + LEADING
 }

@@ -15,9 +15,21 @@ use crate::diagrams::overflow::{hide, listing, unsent};
 use crate::diagrams::pods::PodGrid;
 use crate::goals::is_outline;
 use crate::scene::{Folding, Scene};
-use crate::shapes::{Look, PillStyle, pill_width};
+use crate::shapes::{Look, PillStyle, STATUS_PILL_H, pill_width};
 use crate::style::{Ink, T12, T13, T14, T15};
 use crate::text::width_of;
+
+/// The preferred ratio of a pill's width to its height.
+const PILL_ASPECT: f64 = 4.5;
+const PILL_W_STEP: f64 = 16.0;
+/// The width that must be left over for the arrows to show the backoff.
+const ROOMY_SPARE_W: f64 = 40.0;
+const BUTTON_H: f64 = 28.0;
+/// From this height, the count of failures has a higher row.
+const ROOMY_FROM_H: f64 = 170.0;
+const ROOMY_FOOTER_H: f64 = 30.0;
+const FOOTER_H: f64 = 24.0;
+const LARGE_FOOTER_FROM_W: f64 = 400.0;
 
 /// A range of pill heights.
 struct Level {
@@ -26,12 +38,13 @@ struct Level {
     gap: f64,
 }
 
-/// The levels of detail, largest first. The last has neither a status line nor a knob.
-const LEVELS: [Level; 3] = [
-    Level { h_min: 48.0, h_max: 68.0, gap: 8.0 },
-    Level { h_min: 36.0, h_max: 48.0, gap: 5.0 },
-    Level { h_min: 24.0, h_max: 35.0, gap: 4.0 },
-];
+const LARGE: Level = Level { h_min: 48.0, h_max: 68.0, gap: 8.0 };
+const LOW: Level = Level { h_min: STATUS_PILL_H, h_max: LARGE.h_min, gap: 5.0 };
+/// These pills have neither a status line nor a knob.
+const NAME_ONLY: Level = Level { h_min: 24.0, h_max: STATUS_PILL_H - 1.0, gap: 4.0 };
+/// The levels of detail, largest first.
+const LEVELS: [Level; 3] = [LARGE, LOW, NAME_ONLY];
+
 const PILL_W_MAX: f64 = 300.0;
 /// A longer name is shortened rather than given a wider pill.
 const NAMED_W_MAX: f64 = 230.0;
@@ -105,28 +118,29 @@ impl<'a> Completions<'a> {
 
     /// Returns the width at which one column of low pills shows every name.
     pub fn named_w(&self) -> f64 {
-        self.row_w_min(LEVELS[1].h_min)
+        self.row_w_min(LOW.h_min)
     }
 
     /// Draws the completions in an area that is at least 30 pixels high.
     pub fn draw(&self, scene: &mut Scene, area: Area) {
         let (footer, with_footer) =
-            area.split_bottom(if area.h >= 170.0 { 30.0 } else { 24.0 }, 0.0);
+            area.split_bottom(if area.h >= ROOMY_FROM_H { ROOMY_FOOTER_H } else { FOOTER_H }, 0.0);
         let without_footer = area.split_bottom(6.0, 0.0).1;
 
         // The count of failures gives way before the Pods lose their names.
-        let has_space = with_footer.h >= LEVELS[2].h_min;
-        let (areas, has_footer) = match self.place(with_footer) {
-            Some(areas) => (Some(areas), true),
-            None => match self.place(without_footer) {
-                Some(areas) => (Some(areas), false),
-                None => (None, has_space),
-            },
+        let (areas, has_footer) = if let Some(areas) = self.place(with_footer) {
+            (Some(areas), true)
+        } else if let Some(areas) = self.place(without_footer) {
+            (Some(areas), false)
+        } else {
+            (None, with_footer.h >= NAME_ONLY.h_min)
         };
 
         match areas {
             Some(areas) => {
-                self.rows.iter().zip(areas).for_each(|(row, at)| self.draw_row(scene, row, at))
+                for (row, area) in self.rows.iter().zip(areas) {
+                    self.draw_row(scene, row, area);
+                }
             }
             None => self.draw_folded(scene, if has_footer { with_footer } else { without_footer }),
         }
@@ -146,9 +160,11 @@ impl<'a> Completions<'a> {
             let w_max =
                 if self.rows.len() == 1 { area.w } else { PILL_W_MAX + level.h_max + ARROW_W };
             let least = (self.row_w_min(level.h_min).min(area.w), level.h_min);
-            let spec = TileSpec { least, aspect: 4.5, gap: level.gap, always: 0 };
-            let h_max = (area.w / 7.0).clamp(52.0, 68.0).min(level.h_max);
+            let spec = TileSpec { least, aspect: PILL_ASPECT, gap: level.gap, always: 0 };
+            // A narrow area has lower pills, which leave more of their width to the name.
+            let h_max = (area.w / 7.0).clamp(52.0, LARGE.h_max).min(level.h_max);
             let areas = spec.areas(self.rows.len(), area, (w_max, h_max))?;
+
             let hides_subject =
                 self.rows.iter().zip(&areas).any(|(row, at)| row.hides_subject(*at));
             (!hides_subject).then_some(areas)
@@ -159,7 +175,8 @@ impl<'a> Completions<'a> {
         let pills = self.rows.iter().filter_map(|row| row.attempts.last());
         let named_w = pills.map(|pod| pill_width(pod, h)).fold(0.0, f64::max);
         // Steps keep the grid from changing with the letters of each random suffix.
-        let pill_w = ((named_w / 16.0).ceil() * 16.0).clamp(3.6 * h + 24.0, NAMED_W_MAX);
+        let pill_w =
+            ((named_w / PILL_W_STEP).ceil() * PILL_W_STEP).clamp(3.6 * h + 24.0, NAMED_W_MAX);
 
         let has_retries = self.rows.iter().any(|row| row.attempts.len() > 1);
         pill_w + if has_retries { h + ARROW_W } else { 0.0 }
@@ -179,8 +196,8 @@ impl<'a> Completions<'a> {
         let retry = (!retry.is_empty()).then(|| t!("job-label-retry", when = retry));
 
         // With space to spare, the next retry gets its own place, and the arrows show the backoff.
-        let spare_w = area.w - pill_w - 40.0 - marks_w(LABELED_ARROW_W);
-        let is_roomy = is_alone && area.h >= 48.0 && spare_w >= 0.0;
+        let spare_w = area.w - pill_w - ROOMY_SPARE_W - marks_w(LABELED_ARROW_W);
+        let is_roomy = is_alone && area.h >= LARGE.h_min && spare_w >= 0.0;
         let shows_retry = is_roomy && retry.is_some() && spare_w >= RETRY_W + LABELED_ARROW_W;
         let arrow_w = if is_roomy { LABELED_ARROW_W } else { ARROW_W };
         let retry_w = if shows_retry { RETRY_W + arrow_w } else { 0.0 };
@@ -190,20 +207,17 @@ impl<'a> Completions<'a> {
         let positions = count_fitting(chain.w - pill_w, mark + arrow_w, 0.0).max(1);
         let pill = self.draw_earlier(scene, row, chain, positions, arrow_w);
 
-        let detail = retry.clone().filter(|_| !shows_retry).or_else(|| self.detail(row, last));
+        let pill_retry = if shows_retry { None } else { retry.clone() };
+        let detail = pill_retry.or_else(|| self.detail(row, last));
         scene.pod(last, pill, PillStyle { detail: detail.as_deref(), ..PillStyle::default() });
         scene.stand_in(&row.completion.key, &last.key);
 
-        if let Some(retry) = retry.filter(|_| shows_retry) {
+        if shows_retry && let Some(retry) = retry {
             let (arrow, next) = next.split_left(arrow_w, 0.0);
             draw_arrow(scene, arrow, "");
             scene.painter().placeholder(next, "");
-            scene.painter().label(
-                (next.center_x(), next.center_y()),
-                next.w,
-                &retry,
-                T15.bold().centered().ink(Ink::Time),
-            );
+            let style = T15.bold().centered().ink(Ink::Time);
+            scene.painter().label(next.center(), next.w, &retry, style);
         }
     }
 
@@ -226,8 +240,10 @@ impl<'a> Completions<'a> {
             let mark = mark.centered(size, size);
             if position + 1 == counted {
                 let mut oldest = self.unsent.clone();
-                row.attempts[..counted].iter().for_each(|pod| hide(&mut oldest, pod));
-                let button = mark.centered(size, 28.0);
+                for pod in row.attempts[..counted].iter() {
+                    hide(&mut oldest, pod);
+                }
+                let button = mark.centered(size, BUTTON_H);
                 scene.more([button.x, button.y, button.w, button.h], oldest);
             } else {
                 scene.pod_mark(row.attempts[position], mark);
@@ -256,12 +272,17 @@ impl<'a> Completions<'a> {
 
     /// Draws a completion that has no Pod.
     fn draw_vacancy(&self, scene: &mut Scene, completion: &Rc<Item>, area: Area) {
+        const MARK: f64 = 16.0;
+        /// The width beside the centered caption from which the mark fits.
+        const MARK_MARGINS: f64 = 64.0;
+
         let is_done = completion.state.mark == StatusIcon::Succeeded;
         let status = match self.job.phase {
             _ if is_done => t!("job-label-pod-deleted"),
             _ if self.is_terminating => t!("drawing-no-pod"),
             Phase::Running | Phase::Suspended => t!("drawing-pod-not-created"),
-            // The controller deletes the running Pods of a Job that fails, so there may have been one.
+            // The controller deletes the running Pods of a Job that fails, so there may have been
+            // one.
             Phase::Complete | Phase::Failed => t!("drawing-no-pod"),
         };
         let indexed = t!("job-label-index", index = completion.rank, status);
@@ -270,8 +291,8 @@ impl<'a> Completions<'a> {
         scene.object(completion, area, area.h / 2.0, &mut |painter, area| {
             let caption = if shows_index { &indexed } else { status };
             painter.placeholder(area, caption);
-            if is_done && width_of(caption, T13) + 64.0 <= area.w {
-                painter.mark(StatusIcon::Succeeded, 12.0, area.center_y() - 8.0, 16.0);
+            if is_done && width_of(caption, T13) + MARK_MARGINS <= area.w {
+                painter.mark(StatusIcon::Succeeded, 12.0, area.center_y() - MARK / 2.0, MARK);
             }
         });
     }
@@ -310,7 +331,7 @@ impl<'a> Completions<'a> {
             retries = t!("job-label-per-index", retries);
         }
 
-        let size = if row.w >= 400.0 { T14 } else { T12 };
+        let size = if row.w >= LARGE_FOOTER_FROM_W { T14 } else { T12 };
         let color = if job.phase == Phase::Failed { Ink::Failed } else { Ink::Quiet };
         let path = if job.has_retries_per_index {
             "spec.backoffLimitPerIndex"
@@ -318,29 +339,22 @@ impl<'a> Completions<'a> {
             "spec.backoffLimit"
         };
         scene.painter().shows_of(row, &self.key, path);
-        let center = (row.center_x(), row.center_y());
-        scene.painter().first_label(
-            center,
-            row.w,
-            &[&retries, &failures],
-            size.ink(color).centered(),
-        );
+        let center = row.center();
+        let style = size.ink(color).centered();
+        scene.painter().first_label(center, row.w, &[&retries, &failures], style);
     }
 }
 
 /// Returns the least width of the latest attempt's pill, in a row of height `h`.
 fn last_pill_w(pod: &Item, h: f64) -> f64 {
-    pill_width(pod, h.min(LEVELS[1].h_min)).min(NAMED_W_MAX)
+    pill_width(pod, h.min(LOW.h_min)).min(NAMED_W_MAX)
 }
 
 /// Draws the arrow from one attempt to the next, with the time between them if that fits.
 fn draw_arrow(scene: &mut Scene, area: Area, waited: &str) {
-    let (painter, y) = (scene.painter(), area.center_y());
+    let painter = scene.painter();
+    let y = area.center_y();
     painter.pointed(&[(area.x + 4.0, y), (area.right() - 2.0, y)], 8.0, Look::Normal.class());
-    painter.label_if_fits(
-        (area.center_x(), y - 14.0),
-        area.w - 6.0,
-        waited,
-        T12.bold().centered().ink(Ink::Time),
-    );
+    let style = T12.bold().centered().ink(Ink::Time);
+    painter.label_if_fits((area.center_x(), y - 14.0), area.w - 6.0, waited, style);
 }

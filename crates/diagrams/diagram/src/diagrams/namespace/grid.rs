@@ -14,7 +14,7 @@ use crate::diagrams::fitting::{Slots, cut};
 use crate::diagrams::header::Header;
 use crate::diagrams::overflow::{count_of, hide, more_rows};
 use crate::diagrams::overview::cards::{self, TILE_H};
-use crate::diagrams::overview::outside::{Frame, Outside, ROW_HEIGHTS};
+use crate::diagrams::overview::outside::{Frame, HIGH_ROW_H, LOW_ROW_H, Outside};
 use crate::diagrams::overview::{PADDING, body_of};
 use crate::diagrams::severity;
 use crate::scene::Scene;
@@ -29,6 +29,9 @@ const HIGH_ROW_FROM_H: f64 = 340.0;
 const SCROLL_H_MAX: f64 = 26.0;
 const TILE_W_MIN: f64 = 108.0;
 const TILE_W_MAX: f64 = 230.0;
+/// The most width that a tile demands for its name, and what it needs besides that.
+const TILE_NAMED_W_MAX: f64 = 160.0;
+const TILE_FRAME_W: f64 = 40.0;
 const TILE_KINDS: [Kind; 7] = [
     Kind::Ingress,
     Kind::Claim,
@@ -42,6 +45,8 @@ const TILE_KINDS: [Kind; 7] = [
 /// The minimum size of a workload with its Service.
 const WORKLOAD_W_MIN: f64 = 120.0;
 const WORKLOAD_H_MIN: f64 = 78.0;
+/// The further height that a row of workloads keeps before tiles get a second row.
+const WORKLOAD_SPARE_H: f64 = 30.0;
 /// The kinds of workloads. The Pods without one are a `Cell`.
 const WORKLOAD_KINDS: [Kind; 6] =
     [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::Job, Kind::Cell];
@@ -169,13 +174,16 @@ impl<'a> Objects<'a> {
         };
 
         let workloads = of_kinds(&WORKLOAD_KINDS);
-        let services = workloads.iter().flatten().filter_map(|it| service_of(board, it));
-        let attached: base::BTreeSet<&str> = services.map(|it| it.key.as_str()).collect();
+        let services =
+            workloads.iter().flatten().filter_map(|workload| service_of(board, workload));
+        let attached: base::BTreeSet<&str> = services.map(|service| service.key.as_str()).collect();
         let mut tiles = of_kinds(&TILE_KINDS);
         tiles.retain(|tile| tile.is_some_and(|tile| !attached.contains(tile.key.as_str())));
         Objects { board, namespace, contents, workloads, tiles }
     }
 
+    /// Divides the diagram with the lowest row of other namespaces that is needed to avoid
+    /// scrolling.
     fn arrange(
         &self,
         header: &Header<'_>,
@@ -189,11 +197,11 @@ impl<'a> Objects<'a> {
             (outside.frame(area, row_h, false), plan)
         };
 
-        let row_h = ROW_HEIGHTS[usize::from(area.h < HIGH_ROW_FROM_H)];
+        let row_h = if area.h < HIGH_ROW_FROM_H { LOW_ROW_H } else { HIGH_ROW_H };
         let outside = Outside::unwired(self.board, self.namespace);
         let (mut frame, mut plan) = divide(&outside, area, row_h);
         if frame.area.h >= area.h + 1.0 {
-            (frame, plan) = divide(&outside, area, ROW_HEIGHTS[1]);
+            (frame, plan) = divide(&outside, area, LOW_ROW_H);
         }
 
         // The Ingress controller is only drawn if that adds nothing to the "+N more" buttons.
@@ -203,7 +211,7 @@ impl<'a> Objects<'a> {
             let is_complete = plan.hidden.iter().all(|count| count.hidden == 0);
             let scroll_h = if area.is_narrow() && is_complete { SCROLL_H_MAX } else { 0.0 };
             let tallest = area.at_least(area.h + scroll_h);
-            let fitting = [(area, row_h), (area, ROW_HEIGHTS[1]), (tallest, ROW_HEIGHTS[1])]
+            let fitting = [(area, row_h), (area, LOW_ROW_H), (tallest, LOW_ROW_H)]
                 .into_iter()
                 .map(|(area, row_h)| divide(&entered, area, row_h))
                 .find(|(frame, other)| {
@@ -216,8 +224,8 @@ impl<'a> Objects<'a> {
         Arrangement { outside, frame, plan }
     }
 
-    /// Plans the objects with space for their "+N more" buttons. Also returns the bottom y, which is
-    /// below the area if that is too low.
+    /// Plans the objects with space for their "+N more" buttons. Also returns the bottom y, which
+    /// is below the area if that is too low.
     fn fit(&self, area: Area, config_count: ConfigCount) -> (f64, Plan<'a>) {
         let mut buttons_h = 0.0;
         loop {
@@ -236,8 +244,8 @@ impl<'a> Objects<'a> {
 
         // Tiles get the height that the smallest workloads leave, but at least one row.
         let columns = count_fitting(area.w, WORKLOAD_W_MIN, GAP).max(1);
-        let workloads_h =
-            self.workloads.len().div_ceil(columns).max(1) as f64 * (WORKLOAD_H_MIN + 30.0);
+        let workloads_h = self.workloads.len().div_ceil(columns).max(1) as f64
+            * (WORKLOAD_H_MIN + WORKLOAD_SPARE_H);
         let tiles_area = Area { h: area.h - workloads_h, ..area };
         let tiles = self.place_tiles(tiles_area, &mut hidden);
 
@@ -254,11 +262,13 @@ impl<'a> Objects<'a> {
 
     fn place_tiles(&self, area: Area, hidden: &mut Vec<Overflow>) -> Vec<(&'a Rc<Item>, Area)> {
         let mut tiles = self.tiles.clone();
-        let widths = tiles.iter().flatten().map(|tile| width_of(&tile.label, T13.bold()) + 40.0);
-        let w_min = widths.fold(TILE_W_MIN, f64::max).min(160.0);
+        let widths =
+            tiles.iter().flatten().map(|tile| width_of(&tile.label, T13.bold()) + TILE_FRAME_W);
+        let w_min = widths.fold(TILE_W_MIN, f64::max).min(TILE_NAMED_W_MAX);
         let columns = count_fitting(area.w, w_min, GAP).clamp(1, tiles.len().max(1));
         let rows = count_fitting(area.h, TILE_H, GAP).max(1);
 
+        // Failing tiles come first, and then custom resources.
         let priority = |tile: &Item| 2 * severity(tile) + u8::from(tile.kind == Kind::Object);
         for tile in cut(&mut tiles, rows * columns, &priority) {
             count_hidden(hidden, tile);
@@ -268,7 +278,8 @@ impl<'a> Objects<'a> {
         let first =
             Area { w, h: TILE_H, ..area.split_right(columns as f64 * (w + GAP) - GAP, 0.0).0 };
         let place = |(index, tile): (usize, &'a Rc<Item>)| {
-            let (column, row) = ((index % columns) as f64, (index / columns) as f64);
+            let column = (index % columns) as f64;
+            let row = (index / columns) as f64;
             (tile, first.moved(column * (w + GAP), row * (TILE_H + GAP)))
         };
         tiles.into_iter().flatten().enumerate().map(place).collect()
@@ -282,6 +293,7 @@ impl<'a> Objects<'a> {
     ) -> Vec<WorkloadCell<'a>> {
         let mut workloads = self.workloads.clone();
         let rows_max = count_fitting(area.h, WORKLOAD_H_MIN, GAP).max(1);
+        // The subject outweighs any problem, and a workload's problem outweighs its Service's.
         let priority = |workload: &Item| {
             let service = service_of(self.board, workload);
             let pods = children(self.board, Some(&workload.key), Kind::Pod);
@@ -295,8 +307,10 @@ impl<'a> Objects<'a> {
         }
 
         let workloads: Vec<&Rc<Item>> = workloads.into_iter().flatten().collect();
-        let has_service_row = workloads.iter().any(|it| service_of(self.board, it).is_some());
+        let has_service_row =
+            workloads.iter().any(|workload| service_of(self.board, workload).is_some());
         let rows = workloads.len().div_ceil(columns_max);
+
         let mut rest = workloads.as_slice();
         let mut placed = Vec::new();
         for (index, row_area) in area.rows(&vec![1.0; rows], GAP).into_iter().enumerate() {
@@ -312,18 +326,23 @@ impl<'a> Objects<'a> {
 
     /// Divides a row among workloads. Those with many Pods get most of the width that is spare.
     fn share_row(&self, workloads: &[&Rc<Item>], row: Area) -> Vec<Area> {
+        const DEMAND_NO_PODS: f64 = 0.4;
+        const DEMAND_FEW_PODS: f64 = 1.0;
+        const DEMAND_MANY_PODS: f64 = 5.0;
+
         let demand = |workload: &&Rc<Item>| {
             let rejected = usize::from(model!(workload, WorkloadCard).rejected > 0);
             match self.board.capacity(Some(&workload.key), Kind::Pod) + rejected {
-                0 => 0.4,
-                1 | 2 => 1.0,
-                _ => 5.0,
+                0 => DEMAND_NO_PODS,
+                1 | 2 => DEMAND_FEW_PODS,
+                _ => DEMAND_MANY_PODS,
             }
         };
+
         let spare = (row.w + GAP - workloads.len() as f64 * (WORKLOAD_W_MIN + GAP)).max(0.0);
         let unit = spare / workloads.iter().map(demand).sum::<f64>();
         let widths: Vec<f64> =
-            workloads.iter().map(|it| WORKLOAD_W_MIN + unit * demand(it)).collect();
+            workloads.iter().map(|workload| WORKLOAD_W_MIN + unit * demand(workload)).collect();
         row.columns(&widths, GAP)
     }
 
@@ -362,8 +381,8 @@ impl<'a> WorkloadCell<'a> {
         area: Area,
         has_service_row: bool,
     ) -> WorkloadCell<'a> {
-        let heights =
-            HEIGHTS.iter().find(|heights| heights.from_h <= area.h).unwrap_or(&HEIGHTS[3]);
+        let [.., lowest] = &HEIGHTS;
+        let heights = HEIGHTS.iter().find(|heights| heights.from_h <= area.h).unwrap_or(lowest);
         let (service_row, below) = area.split_top(heights.service, heights.wire);
         WorkloadCell {
             workload,

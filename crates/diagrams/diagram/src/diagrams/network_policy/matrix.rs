@@ -28,6 +28,20 @@ const GAP: f64 = 4.0;
 const NAMES_H: f64 = 17.0;
 /// The width of the number before a row, when the columns are numbered.
 const NUMBER_W: f64 = 20.0;
+/// The range of widths of the row names, and the range of their share of the matrix.
+const SOURCES_W_MIN: f64 = 92.0;
+const SOURCES_W_MAX: f64 = 220.0;
+const SOURCES_SHARE_MIN: f64 = 0.2;
+const SOURCES_SHARE_MAX: f64 = 0.34;
+/// The width of a source's pill apart from its name.
+const SOURCE_FRAME_W: f64 = 64.0;
+const SOURCE_H_MAX: f64 = 52.0;
+const RADIUS: f64 = 8.0;
+/// From this distance between columns, even shortened names are better than numbers.
+const STAGGERED_FROM_PITCH: f64 = 64.0;
+/// The height above the cells if the column names are in one line.
+const LEVEL_NAMES_H: f64 = 23.0;
+const CORNER_PADDING: f64 = 8.0;
 
 /// How the columns are named.
 #[derive(Clone, Copy, PartialEq)]
@@ -63,9 +77,11 @@ pub fn draw(
     let mut groups = slots(board, None, &[Kind::Pod]);
     let widest =
         groups.iter().flatten().map(|group| width_of(&group.label, T13.bold())).fold(0.0, f64::max);
+    let w_max = (area.w * SOURCES_SHARE_MAX).clamp(SOURCES_W_MIN, SOURCES_W_MAX);
     let sources_w =
-        (widest + 64.0).max(area.w * 0.2).clamp(92.0, (area.w * 0.34).clamp(92.0, 220.0));
+        (widest + SOURCE_FRAME_W).max(area.w * SOURCES_SHARE_MIN).clamp(SOURCES_W_MIN, w_max);
 
+    // External hosts take a row and a column, and DNS another column.
     let columns_max = (area.w - sources_w) / PITCH_X_MIN - 2.0;
     let rows_max = (area.h - 2.0 * NAMES_H) / PITCH_Y_MIN - 1.0;
     cut(&mut groups, (columns_max.min(rows_max) as usize).max(2), &|group| group.rank as u8);
@@ -78,26 +94,28 @@ pub fn draw(
     }
 
     let matrix = Matrix::of(area, sources_w, rows.len(), &columns);
-    matrix.draw_column_names(scene, &columns, rows.len(), highlight.map(|it| it.to));
+    matrix.draw_column_names(scene, &columns, rows.len(), highlight.map(|highlight| highlight.to));
     for (row, from) in rows.iter().enumerate() {
         let Some(from) = from else { continue };
-        matrix.draw_source(scene, from, row, highlight.is_some_and(|it| it.from == *from));
+        matrix.draw_source(
+            scene,
+            from,
+            row,
+            highlight.is_some_and(|highlight| highlight.from == *from),
+        );
         matrix.draw_cells(scene, board, from, row, &columns);
     }
 
     // The corner of the matrix counts the groups that are left out, or else explains the axes.
     let hidden = left_out(scene, &mut of_kind(board, Kind::Pod), unsent);
-    let corner = Area { y: matrix.cells.y - 23.0, h: 21.0, ..matrix.sources };
+    let corner =
+        Area { y: matrix.cells.y - LEVEL_NAMES_H, h: LEVEL_NAMES_H - 2.0, ..matrix.sources };
     if hidden.hidden == 0 {
-        let at = (corner.x + 8.0, corner.center_y() + 1.5);
-        scene.painter().label_if_fits(
-            at,
-            corner.w - 16.0,
-            t!("network-policy-label-axes"),
-            T12.quiet(),
-        );
+        let at = (corner.x + CORNER_PADDING, corner.center_y() + 1.5);
+        let w = corner.w - 2.0 * CORNER_PADDING;
+        scene.painter().label_if_fits(at, w, t!("network-policy-label-axes"), T12.quiet());
     }
-    scene.more([corner.x, corner.y, corner.w - 8.0, corner.h], hidden);
+    scene.more([corner.x, corner.y, corner.w - CORNER_PADDING, corner.h], hidden);
 
     (matrix.cell(0, rows.len()).y - GAP).max(area.bottom())
 }
@@ -109,13 +127,15 @@ impl Matrix {
 
         let widths = columns.iter().flatten().map(|column| width_of(&column.label, T12.bold()));
         let widest = widths.fold(0.0, f64::max);
-        let naming = match () {
-            () if widest <= pitch_x - GAP => Naming::Level,
-            () if widest <= 2.0 * pitch_x - 2.0 * GAP || pitch_x >= 64.0 => Naming::Staggered,
-            () => Naming::Numbered,
+        let naming = if widest <= pitch_x - GAP {
+            Naming::Level
+        } else if widest <= 2.0 * pitch_x - 2.0 * GAP || pitch_x >= STAGGERED_FROM_PITCH {
+            Naming::Staggered
+        } else {
+            Naming::Numbered
         };
 
-        let names_h = if naming == Naming::Staggered { 2.0 * NAMES_H } else { NAMES_H + 6.0 };
+        let names_h = if naming == Naming::Staggered { 2.0 * NAMES_H } else { LEVEL_NAMES_H };
         let cells = cells.below(area.y + names_h);
         let pitch_y = ((cells.h + GAP) / rows as f64).clamp(PITCH_Y_MIN, PITCH_Y_MAX);
         Matrix { sources, cells, pitch_x, pitch_y, naming }
@@ -133,9 +153,13 @@ impl Matrix {
         rows: usize,
         highlighted: Option<&Rc<Item>>,
     ) {
+        const DNS_W: f64 = 34.0;
+        const LABEL_H: f64 = 14.0;
+
         let y = self.cells.y - 11.0;
         let fits_large = |item: &&Rc<Item>| width_of(&item.label, T14.bold()) <= self.pitch_x - GAP;
         let size = if columns.iter().flatten().all(fits_large) { T14 } else { T12 };
+
         for (column, item) in columns.iter().enumerate() {
             let Some(item) = item else { continue };
             let color = if highlighted == Some(item) { Ink::Failed } else { Ink::Normal };
@@ -146,17 +170,17 @@ impl Matrix {
             let at = (cell.center_x(), if is_raised { y - NAMES_H + 2.0 } else { y });
             match (item.kind, self.naming) {
                 (Kind::Service, _) => {
-                    let area = Area { x: at.0 - 17.0, y: at.1 - 7.0, w: 34.0, h: 14.0 };
+                    let area = Area {
+                        x: at.0 - DNS_W / 2.0,
+                        y: at.1 - LABEL_H / 2.0,
+                        w: DNS_W,
+                        h: LABEL_H,
+                    };
                     scene.object(item, area, 4.0, &mut |painter, area| {
-                        painter.name(
-                            (area.center_x(), area.center_y()),
-                            area.w,
-                            &item.label,
-                            style,
-                        );
+                        painter.name(area.center(), area.w, &item.label, style);
                     });
                 }
-                (Kind::Client, Naming::Numbered) => scene.painter().icon(at, 14.0, "k-client"),
+                (Kind::Client, Naming::Numbered) => scene.painter().icon(at, LABEL_H, "k-client"),
                 (_, Naming::Numbered) => {
                     let number = column + rows - columns.len();
                     scene.painter().label(at, cell.w, &number.to_string(), style);
@@ -172,7 +196,7 @@ impl Matrix {
 
     fn draw_source(&self, scene: &mut Scene, source: &Rc<Item>, row: usize, is_highlighted: bool) {
         let Area { y, h, .. } = self.cell(0, row);
-        let mut area = Area { y, h, ..self.sources }.centered(self.sources.w, 52.0);
+        let mut area = Area { y, h, ..self.sources }.centered(self.sources.w, SOURCE_H_MAX);
         if self.naming == Naming::Numbered {
             let number;
             (number, area) = area.split_left(NUMBER_W, 0.0);
@@ -185,8 +209,8 @@ impl Matrix {
         let look = is_highlighted.then_some(Look::Failed);
         if source.kind == Kind::Client {
             let card = Card { glyph: "k-client", name: &source.label, ..Card::default() };
-            return scene.object(source, area, 8.0, &mut |painter, area| {
-                painter.raised(area, 8.0, look.unwrap_or_default());
+            return scene.object(source, area, RADIUS, &mut |painter, area| {
+                painter.raised(area, RADIUS, look.unwrap_or_default());
                 painter.card_contents(area.inset(7.0).centered(area.w, 38.0), card);
             });
         }
@@ -213,9 +237,9 @@ impl Matrix {
             let Some(to) = to else { continue };
             let area = self.cell(column, row);
 
-            match connections.iter().find(|it| it.edges.iter().any(|edge| edge.to == to.key)) {
+            match connections.iter().find(|cell| cell.edges.iter().any(|edge| edge.to == to.key)) {
                 Some(connection) => {
-                    scene.object(connection, area, 8.0, &mut |painter, area| {
+                    scene.object(connection, area, RADIUS, &mut |painter, area| {
                         draw_connection(painter, connection, area);
                     });
                 }
@@ -228,6 +252,9 @@ impl Matrix {
 /// Draws an arrow if a connection is allowed, a cross if it's denied, and a question mark if it
 /// couldn't be checked. The arrow is amber if only some ports are allowed.
 fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
+    const KNOB_FROM_W: f64 = 30.0;
+    const SIGN_AND_KNOB_FROM_W: f64 = 44.0;
+
     let is_open = connection.edges.iter().any(|edge| edge.live);
     let model = model!(connection, Connection);
     for rule in model.rules.iter().flatten() {
@@ -242,40 +269,55 @@ fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
         (_, true) if ports.is_empty() => (Look::Ready, "shape-panel"),
         (_, true) => (Look::Warning, "shape-inner is-warning"),
     };
-    painter.rounded(area, 8.0_f64.min(area.h / 4.0), class);
+    painter.rounded(area, RADIUS.min(area.h / 4.0), class);
 
     let mut sign = area;
-    let knob_radius = if area.h >= 34.0 && area.w >= 64.0 { 12.0 } else { 10.0 };
-    if let Some(handle) = connection.handles.first().filter(|_| area.w >= 30.0) {
+    if area.w >= KNOB_FROM_W
+        && let Some(handle) = connection.handles.first()
+    {
+        let is_large = area.h >= 34.0 && area.w >= 64.0;
+        let radius = if is_large { 12.0 } else { 10.0 };
         // The cell's color still tells whether the connection is allowed.
-        if area.w < 44.0 {
-            return painter.knob((area.center_x(), area.center_y()), knob_radius, Some(handle));
+        if area.w < SIGN_AND_KNOB_FROM_W {
+            return painter.knob(area.center(), radius, Some(handle));
         }
 
         let knob;
-        (knob, sign) = area.inset(area.w * 0.05).split_right(2.0 * knob_radius, 0.0);
-        painter.knob((knob.center_x(), knob.center_y()), knob_radius, Some(handle));
+        (knob, sign) = area.inset(area.w * 0.05).split_right(2.0 * radius, 0.0);
+        painter.knob(knob.center(), radius, Some(handle));
+    }
+    draw_sign(painter, sign, look, &ports);
+}
+
+/// Draws the sign for a connection's look, above the `ports` if only those are allowed.
+fn draw_sign(painter: &mut Painter, area: Area, look: Look, ports: &str) {
+    const CAPTION_FROM_H: f64 = 36.0;
+    /// The length of the arrow to each side: its share of the width, and its limits.
+    const REACH_SHARE: f64 = 0.3;
+    const REACH_MIN: f64 = 7.0;
+    const REACH_MAX: f64 = 15.0;
+    /// The same for the size of the cross.
+    const CROSS_SHARE: f64 = 0.6;
+    const CROSS_MIN: f64 = 14.0;
+    const CROSS_MAX: f64 = 20.0;
+
+    let (x, mut y) = area.center();
+    if look == Look::Warning && area.h >= CAPTION_FROM_H {
+        let caption = t!("network-policy-label-ports", ports);
+        if painter.label_if_fits((x, y + 9.0), area.w - 2.0, &caption, T12.quiet().centered()) {
+            y -= 7.0;
+        }
     }
 
-    let (x, mut y) = (sign.center_x(), sign.center_y());
-    if look == Look::Warning && sign.h >= 36.0 {
-        let caption = t!("network-policy-label-ports", ports);
-        y -= if painter.label_if_fits((x, y + 9.0), sign.w - 2.0, &caption, T12.quiet().centered())
-        {
-            7.0
-        } else {
-            0.0
-        };
-    }
-    let half = (sign.w * 0.3).clamp(7.0, 15.0);
     match look {
-        Look::Absent => painter.label((x, y), sign.w, "?", T14.bold().quiet().centered()),
-        _ if is_open && look != Look::Failed => {
-            painter.arrow(&[(x - half, y), (x + half, y)], look)
+        Look::Absent => painter.label((x, y), area.w, "?", T14.bold().quiet().centered()),
+        Look::Failed => {
+            let size = (area.h.min(area.w) * CROSS_SHARE).clamp(CROSS_MIN, CROSS_MAX);
+            painter.mark(StatusIcon::Failed, x - size / 2.0, y - size / 2.0, size);
         }
         _ => {
-            let size = (sign.h.min(sign.w) * 0.6).clamp(14.0, 20.0);
-            painter.mark(StatusIcon::Failed, x - size / 2.0, y - size / 2.0, size);
+            let reach = (area.w * REACH_SHARE).clamp(REACH_MIN, REACH_MAX);
+            painter.arrow(&[(x - reach, y), (x + reach, y)], look);
         }
     }
 }

@@ -15,7 +15,7 @@ use crate::diagrams::severity;
 use crate::marks::glyph_of;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, pill_width, short_status};
+use crate::shapes::{Card, Look, PANEL_RADIUS, PillStyle, STATUS_PILL_H, pill_width, short_status};
 use crate::style::{Ink, T12, T13};
 use crate::text::width_of;
 
@@ -28,8 +28,18 @@ const PODS_H_MIN: f64 = 28.0;
 const POD_GAP: f64 = 8.0;
 /// The width of a card apart from its text.
 const FRAME_W: f64 = 44.0;
+/// The least width of a card, and the most that its text can demand.
+const W_MIN: f64 = 112.0;
+const TILE_W_MAX: f64 = 210.0;
+const SERVICE_W_MAX: f64 = 150.0;
+const WORKLOAD_W_MIN: f64 = 148.0;
+const WORKLOAD_W_MAX: f64 = 176.0;
+const PADDING: f64 = 8.0;
 /// A narrower tile has no Delete knob, so that a row of them stays calm.
 const KNOB_FROM_W: f64 = 190.0;
+/// The greatest height of a Pod, and of one that needs its whole width for its name.
+const PILL_H_MAX: f64 = 60.0;
+const NAME_ONLY_PILL_H: f64 = 30.0;
 
 fn map_card(item: &Item) -> Option<&application::Card> {
     match &item.model {
@@ -64,10 +74,10 @@ pub fn kind_of(item: &Item) -> &str {
 pub fn width(item: &Item) -> f64 {
     let named_w = width_of(&item.label, T13.bold()) + FRAME_W;
     if is_workload(item) {
-        return named_w.clamp(148.0, 176.0);
+        return named_w.clamp(WORKLOAD_W_MIN, WORKLOAD_W_MAX);
     }
     if item.kind == Kind::Service {
-        return named_w.clamp(112.0, 150.0);
+        return named_w.clamp(W_MIN, SERVICE_W_MAX);
     }
 
     tile_width(item)
@@ -78,7 +88,7 @@ pub fn tile_width(item: &Item) -> f64 {
     let (captions, look) = captions(item);
     let caption = if look == Look::Normal { captions.last() } else { captions.first() };
     let caption_w = caption.map_or(0.0, |caption| width_of(caption, T12));
-    (width_of(&item.label, T13.bold()).max(caption_w) + FRAME_W).clamp(112.0, 210.0)
+    (width_of(&item.label, T13.bold()).max(caption_w) + FRAME_W).clamp(W_MIN, TILE_W_MAX)
 }
 
 /// Returns the height to reserve for a card.
@@ -111,6 +121,7 @@ pub fn draw(scene: &mut Scene, board: &Board, item: &Rc<Item>, area: Area, title
         None => captions(item),
     };
     let captions: Vec<&str> = captions.iter().map(String::as_str).collect();
+
     scene.cover([area.x, area.y, area.w, area.h]);
     if item.kind == Kind::Pod {
         let style = match look {
@@ -126,7 +137,8 @@ pub fn draw(scene: &mut Scene, board: &Board, item: &Rc<Item>, area: Area, title
 
     // A problem matters more than the icon.
     let frame_w = FRAME_W + (title_h - TILE_H) / 2.0;
-    let is_long = captions.last().is_some_and(|it| width_of(it, T12) + frame_w > area.w + 0.5);
+    let is_long =
+        captions.last().is_some_and(|caption| width_of(caption, T12) + frame_w > area.w + 0.5);
     let glyph = match (item.kind, kind_of(item)) {
         _ if is_long && look != Look::Normal && title_h >= TILE_H => "",
         (Kind::Cell, _) => "k-pod",
@@ -141,7 +153,7 @@ pub fn draw(scene: &mut Scene, board: &Board, item: &Rc<Item>, area: Area, title
     let pods = pods_area(area, title_h);
     scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
         painter.raised(area, PANEL_RADIUS.min(area.h / 3.5), outline(item, look));
-        painter.card_contents(Area { h: title_h, ..area.inset(8.0) }, card);
+        painter.card_contents(Area { h: title_h, ..area.inset(PADDING) }, card);
         match (item.kind, pods) {
             (Kind::Deployment | Kind::StatefulSet, Some(pods)) => {
                 painter.shows(pods, "spec.replicas")
@@ -180,7 +192,8 @@ fn connection_problem<'a>(board: &Board, item: &'a Item) -> Option<&'a str> {
     is_own.then_some(&problem.text)
 }
 
-/// Returns a card's problem or else its kind, from the longest to the shortest form, and their color.
+/// Returns a card's problem or else its kind, from the longest to the shortest form, and their
+/// color.
 fn captions(item: &Item) -> (Vec<String>, Look) {
     let word = &item.state.word;
     if severity(item) > 0 {
@@ -227,7 +240,10 @@ fn outline(item: &Item, problem: Look) -> Look {
 
 fn draw_pods(scene: &mut Scene, board: &Board, workload: &Item, area: Area) {
     if let Some((ready, desired)) = unlisted_pods(board, workload) {
-        let (bar, text) = area.centered(area.w - 4.0, 26.0).split_bottom(8.0, 2.0);
+        const TEXT_AND_BAR_H: f64 = 26.0;
+        const BAR_H: f64 = 8.0;
+
+        let (bar, text) = area.centered(area.w - 4.0, TEXT_AND_BAR_H).split_bottom(BAR_H, 2.0);
         scene.painter().progress(bar, ready, desired);
         return scene.painter().paragraph(text, &t!("map-card-ready", ready, desired), T12.quiet());
     }
@@ -235,15 +251,11 @@ fn draw_pods(scene: &mut Scene, board: &Board, workload: &Item, area: Area) {
     let card = model!(workload, WorkloadCard);
     let grid = pod_grid(board, workload, area.w);
     if grid.slots.iter().all(Option::is_none) && card.rejected == 0 && card.omitted.hidden == 0 {
-        return scene.painter().paragraph(
-            area,
-            &t!("namespace-label-pods", count = 0),
-            T13.quiet(),
-        );
+        let text = t!("namespace-label-pods", count = 0);
+        return scene.painter().paragraph(area, &text, T13.quiet());
     }
 
     let mut placement = grid.place(area);
-
     for area in std::mem::take(&mut placement.placeholders) {
         let names_quota = card.exceeds_quota && !board.hides_causes;
         draw_rejected(scene.painter(), area, card.rejected, names_quota);
@@ -255,8 +267,8 @@ fn pod_grid<'a>(board: &'a Board, workload: &Item, w: f64) -> PodGrid<'a> {
     let slots = slots(board, Some(&workload.key), &[Kind::Pod]);
 
     // A pill without a status line and a knob has more space for the name.
-    let is_narrow = slots.iter().flatten().any(|pod| pill_width(pod, 36.0) > w);
-    let pill_h_max = Some(if is_narrow { 30.0 } else { 60.0 });
+    let is_narrow = slots.iter().flatten().any(|pod| pill_width(pod, STATUS_PILL_H) > w);
+    let pill_h_max = Some(if is_narrow { NAME_ONLY_PILL_H } else { PILL_H_MAX });
 
     let card = model!(workload, WorkloadCard);
     let missing = usize::from(card.rejected > 0);
@@ -270,16 +282,17 @@ fn pod_grid<'a>(board: &'a Board, workload: &Item, w: f64) -> PodGrid<'a> {
 fn draw_rejected(painter: &mut Painter, area: Area, count: u32, names_quota: bool) {
     painter.rounded(area, area.h / 2.0, "shape-panel is-absent is-rejected");
 
-    let size = if area.h >= 36.0 { 17.0 } else { 14.0 };
+    let is_high = area.h >= STATUS_PILL_H;
+    let size = if is_high { 17.0 } else { 14.0 };
     let (icon, text) = area.inset((area.h * 0.22).min(12.0)).split_left(size, 6.0);
     painter.mark(StatusIcon::Failed, icon.x, icon.center_y() - size / 2.0, size);
 
     // The API server's error says this in any language.
     let cause = "exceeded quota";
-    let has_cause = names_quota && area.h >= 36.0 && width_of(cause, T12) <= text.w;
+    let has_cause = names_quota && is_high && width_of(cause, T12) <= text.w;
     let y = text.center_y() - if has_cause { 7.5 } else { 0.0 };
-    let style =
-        if area.h >= 36.0 { T13.bold().ink(Ink::Failed) } else { T12.bold().ink(Ink::Failed) };
+    let size = if is_high { T13 } else { T12 };
+    let style = size.bold().ink(Ink::Failed);
     painter.label((text.x, y), text.w, &t!("namespace-label-rejected", count), style);
     if has_cause {
         painter.label((text.x, y + 15.5), text.w, cause, T12.ink(Ink::Failed));

@@ -6,6 +6,7 @@ use protocol::model::application::WireKind;
 use super::cards::{self, TILE_H, TILE_H_ROOMY};
 use super::{GAP_X, GAP_Y, Link, Overview, Placed, shelf};
 use crate::area::Area;
+use crate::scene::Size;
 
 /// The height that a row of the grid needs beyond its least, to name a second Pod.
 const COMFORT_H: f64 = 30.0;
@@ -36,6 +37,7 @@ struct Block {
 /// What an arrangement gives up, with the worst first.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Loss {
+    /// Whether the rows lack the height to name a second Pod.
     is_low: bool,
     is_stacked: bool,
     is_undocked: bool,
@@ -48,6 +50,7 @@ pub struct Flow {
     space: Area,
     /// Whether Services are above their workloads instead of to the left.
     is_stacked: bool,
+    /// Whether Ingresses and clients stay apart from the Services that they lead to.
     is_undocked: bool,
     pub tile_h: f64,
 }
@@ -78,9 +81,10 @@ impl Flow {
                 for is_stacked in [false, true] {
                     let blocks = blocks.clone();
                     let flow = Flow { blocks, space, is_stacked, is_undocked, tile_h: TILE_H };
-                    let (spare_w, spare_h) = flow.spare(overview);
-                    if spare_w >= 0.0 && spare_h >= 0.0 {
-                        let slack = (spare_w / space.w).min(spare_h / space.h);
+                    let spare = flow.spare(overview);
+                    if spare.w >= 0.0 && spare.h >= 0.0 {
+                        // Among equal losses, the arrangement with the most space to spare wins.
+                        let slack = (spare.w / space.w).min(spare.h / space.h);
                         fitting.push(((flow.loss(overview), -(slack * 100.0) as i32), flow));
                     }
                 }
@@ -107,7 +111,7 @@ impl Flow {
         let growth = self.row_growth(overview).min(ROW_GROWTH_MAX);
 
         let mut placed = Vec::new();
-        let mut y = self.space.y + (self.spare(overview).1 - growth * reaches.len() as f64) / 2.0;
+        let mut y = self.space.y + (self.spare(overview).h - growth * reaches.len() as f64) / 2.0;
         for (row, reach) in reaches.into_iter().enumerate() {
             let h = reach.up + reach.down + growth;
             let centered = (h / 2.0).min(h - reach.down).max(reach.up);
@@ -126,6 +130,7 @@ impl Flow {
         placed.into_iter().map(|(card, area)| (overview.cards[card], area)).collect()
     }
 
+    /// Places the cards of one half of a cell around `axis`, the line on which requests travel.
     fn place_stack(
         &self,
         overview: &Overview<'_>,
@@ -156,12 +161,14 @@ impl Flow {
     /// Shares the spare width between the cards and the gaps, and centers the result.
     fn place_columns(&self, overview: &Overview<'_>) -> Vec<Area> {
         let widths = self.widths(overview);
+        // Even positions are the left halves, with Services, and odd ones have the workloads.
         let used =
             |side: usize| widths.iter().skip(side).step_by(2).filter(|w| **w > 0.0).count() as f64;
-        let (services, workloads) = (used(0), used(1).max(1.0));
+        let services = used(0);
+        let workloads = used(1).max(1.0);
         let gaps = services + workloads - 1.0;
 
-        let spare = self.spare(overview).0;
+        let spare = self.spare(overview).w;
         let share = spare / (services + workloads + gaps);
         let service_growth = share.min(SERVICE_GROWTH_MAX);
         let gap_growth = (share / 2.0).min(GAP_GROWTH_MAX);
@@ -238,18 +245,19 @@ impl Flow {
     }
 
     /// Returns the width and height that are left if every card has its least size.
-    fn spare(&self, overview: &Overview<'_>) -> (f64, f64) {
+    fn spare(&self, overview: &Overview<'_>) -> Size {
         let widths = self.widths(overview).into_iter().filter(|w| *w > 0.0);
         let w: f64 = widths.map(|w| w + GAP_X).sum();
         let h: f64 = self.reaches(overview).iter().map(|row| row.up + row.down + GAP_Y).sum();
         let shelves = shelf::rows(overview, &self.shelved(overview), self.space.w).len();
         let shelves_h = shelves as f64 * (self.tile_h + GAP_Y);
-        (self.space.w + GAP_X - w, self.space.h + GAP_Y - h - shelves_h)
+        Size { w: self.space.w + GAP_X - w, h: self.space.h + GAP_Y - h - shelves_h }
     }
 
+    /// Returns the spare height per row.
     fn row_growth(&self, overview: &Overview<'_>) -> f64 {
         let rows = self.blocks.iter().map(|block| block.row + 1).max().unwrap_or(1);
-        self.spare(overview).1 / rows as f64
+        self.spare(overview).h / rows as f64
     }
 }
 
@@ -296,9 +304,12 @@ fn dock(blocks: &mut Vec<Block>, links: &[Link]) {
             continue;
         };
 
-        let is_called = links.iter().any(|it| it.to == link.from && it.kind != WireKind::Config);
-        let calls = of_kind(WireKind::Request).filter(|it| it.from == link.from).count();
-        let has_other_caller = links.iter().any(|it| it.to == link.to && it.from != link.from);
+        // A client docks only if it has no other wire.
+        let is_called =
+            links.iter().any(|other| other.to == link.from && other.kind != WireKind::Config);
+        let calls = of_kind(WireKind::Request).filter(|other| other.from == link.from).count();
+        let has_other_caller =
+            links.iter().any(|other| other.to == link.to && other.from != link.from);
         if blocks[source].workload == Some(link.from)
             && !is_called
             && calls == 1
@@ -313,7 +324,8 @@ fn dock(blocks: &mut Vec<Block>, links: &[Link]) {
 /// Gives each block a greater depth than its callers, ignoring the calls that close a cycle.
 fn assign_depths(blocks: &mut [Block], links: &[Link]) {
     let mut calls: Vec<Link> = Vec::new();
-    for link in links.iter().filter(|it| matches!(it.kind, WireKind::Request | WireKind::Selector))
+    for link in
+        links.iter().filter(|link| matches!(link.kind, WireKind::Request | WireKind::Selector))
     {
         if let (Some(from), Some(to)) = (block_of(blocks, link.from), block_of(blocks, link.to))
             && !leads_to(&calls, to, from)
@@ -345,12 +357,14 @@ fn leads_to(calls: &[Link], from: usize, to: usize) -> bool {
 /// Puts each block in the column of its depth, level with its caller if that cell is free. Blocks
 /// without calls fill the cells that are left.
 fn assign_cells(blocks: &mut [Block], columns: usize) {
-    let is_free = |block: &Block| !block.is_connected && !block.is_entered;
+    let is_unconnected = |block: &Block| !block.is_connected && !block.is_entered;
+
+    // Callers come before what they call, so that their rows are known.
     let mut order: Vec<usize> = (0..blocks.len()).collect();
     base::sort::by_key(&mut order, |at| {
         let block = &blocks[*at];
         (
-            is_free(block),
+            is_unconnected(block),
             block.depth,
             !block.is_entered,
             block.docked.is_none(),
@@ -362,7 +376,7 @@ fn assign_cells(blocks: &mut [Block], columns: usize) {
     for at in order {
         let block = &blocks[at];
         let row = block.caller.map_or(0, |caller| blocks[caller].row);
-        let step = if is_free(block) { 1 } else { columns };
+        let step = if is_unconnected(block) { 1 } else { columns };
 
         let mut cell = row * columns + block.depth;
         while taken.contains(&cell) {

@@ -18,7 +18,7 @@ use crate::diagrams::overflow::{count_of, hide};
 use crate::diagrams::severity;
 use crate::diagrams::subject::client_card;
 use crate::scene::Scene;
-use crate::shapes::{Card, Heading, Look, PillStyle, REGION_RADIUS};
+use crate::shapes::{Card, DOT_SIZE, Heading, Look, PillStyle, REGION_RADIUS};
 use crate::style::{T12, T13, T15};
 use crate::text::width_of;
 
@@ -30,11 +30,22 @@ const ENTRANCE_H: f64 = 44.0;
 const ENTRANCE_UP: f64 = 126.0;
 const ENTRANCE_DOWN: f64 = 72.0;
 const CONTROLLER_H: f64 = 32.0;
+/// The size of the client in that column, and the widths of the client and the controller in a row.
+const COLUMN_CLIENT_W: f64 = 80.0;
+const COLUMN_CLIENT_H: f64 = 64.0;
+const ROW_CLIENT_W: f64 = 92.0;
+const ROW_CONTROLLER_W: f64 = 110.0;
 const VOLUME_W: f64 = 112.0;
 const VOLUME_H: f64 = 66.0;
-/// The heights of the row below the namespace, in the order of preference.
-pub const ROW_HEIGHTS: [f64; 2] = [50.0, 26.0];
+/// The heights of the row below the namespace, with two lines of text and with one.
+pub const HIGH_ROW_H: f64 = 50.0;
+pub const LOW_ROW_H: f64 = 26.0;
 const NAMESPACE_W: f64 = 160.0;
+/// The share of the row that cluster-scoped objects leave to the other namespaces.
+const NAMESPACES_SHARE: f64 = 0.3;
+/// The width of a folded namespace's title, or of a Pod in it, apart from its text.
+const FRAME_W: f64 = 36.0;
+const PILL_H: f64 = 30.0;
 const BUTTON_W: f64 = 72.0;
 const BUTTON_H: f64 = 24.0;
 const DOT_PITCH: f64 = 20.0;
@@ -90,6 +101,7 @@ impl<'a> Outside<'a> {
         outside
     }
 
+    /// Collects all objects, including the PersistentVolumes.
     pub fn of(board: &'a Board, namespace: &Item) -> Outside<'a> {
         let mut outside = Outside::with_entrance(board, namespace);
         outside.cluster_scoped.extend(children(board, None, Kind::Volume));
@@ -104,7 +116,7 @@ impl<'a> Outside<'a> {
     /// Returns the ways to divide an area, best first.
     pub fn frames(&self, area: Area) -> Vec<Frame> {
         let mut frames = Vec::new();
-        for row_h in ROW_HEIGHTS {
+        for row_h in [HIGH_ROW_H, LOW_ROW_H] {
             if self.cluster_scoped.len() == 1 && area.is_wide() {
                 frames.push(self.frame(area, row_h, true));
             }
@@ -113,6 +125,7 @@ impl<'a> Outside<'a> {
         frames
     }
 
+    /// Divides an area. With `has_side`, the one cluster-scoped object is beside the region.
     pub fn frame(&self, area: Area, row_h: f64, has_side: bool) -> Frame {
         let (entrance, mut rest) = match self.controller {
             None => (Area::default(), area),
@@ -128,6 +141,7 @@ impl<'a> Outside<'a> {
         if has_side {
             rest.w -= side_w + PADDING;
         }
+
         let has_row = !self.namespaces.is_empty() || (!has_side && !self.cluster_scoped.is_empty());
         let (row, region) =
             if has_row { rest.split_bottom(row_h, GAP) } else { rest.split_bottom(0.0, 0.0) };
@@ -167,7 +181,7 @@ impl<'a> Outside<'a> {
         let (Some(client), Some(controller)) = (self.client, self.controller) else { return };
         let (Some(client), Some(pill)) = (area_of(client), area_of(controller)) else { return };
 
-        let (x, y) = (pill.center_x(), pill.center_y());
+        let (x, y) = pill.center();
         let trunk_x = frame.region.x - GAP_X / 2.0;
         let (incoming, served, mut branch);
         if frame.entrance.h > ENTRANCE_H {
@@ -202,14 +216,15 @@ impl<'a> Outside<'a> {
             let y = y.min(area.bottom() - ENTRANCE_DOWN).max(area.y + ENTRANCE_UP);
             let column = Area { y: y - ENTRANCE_UP, h: ENTRANCE_UP + ENTRANCE_DOWN, ..area };
             let top;
-            (top, region) = column.split_top(64.0, GAP_Y);
-            client_area = top.centered(80.0, top.h);
+            (top, region) = column.split_top(COLUMN_CLIENT_H, GAP_Y);
+            client_area = top.centered(COLUMN_CLIENT_W, top.h);
             pill = Area { y: y - CONTROLLER_H / 2.0, h: CONTROLLER_H, ..region.inset(GAP) };
             title = region.padded(6.0, 4.0).split_bottom(TILE_H, 0.0).0;
         } else {
-            (client_area, region) = area.split_left(92.0, GAP_X - 6.0);
-            (pill, title) =
-                region.centered(region.w - 12.0, CONTROLLER_H + 2.0).split_left(110.0, GAP);
+            (client_area, region) = area.split_left(ROW_CLIENT_W, GAP_X - 6.0);
+            (pill, title) = region
+                .centered(region.w - 12.0, CONTROLLER_H + 2.0)
+                .split_left(ROW_CONTROLLER_W, GAP);
         }
 
         client_card(scene, client, client_area, "");
@@ -227,7 +242,7 @@ impl<'a> Outside<'a> {
     /// Draws the cluster-scoped objects at the right end of the row. Returns the rest of it.
     fn draw_cluster_scoped(&self, scene: &mut Scene, mut row: Area) -> Area {
         let w = self.cluster_scoped_w();
-        let room = row.w - if self.namespaces.is_empty() { 0.0 } else { row.w * 0.3 };
+        let room = row.w - if self.namespaces.is_empty() { 0.0 } else { row.w * NAMESPACES_SHARE };
         let mut objects: Slots<'_> = self.cluster_scoped.iter().copied().map(Some).collect();
         let mut hidden = Vec::new();
         if objects.len() > count_fitting(room, w, GAP) {
@@ -269,8 +284,8 @@ impl<'a> Outside<'a> {
     /// Draws the namespaces that fit. If any has objects to show, those get the whole row.
     fn draw_namespaces(&self, scene: &mut Scene, mut row: Area) {
         let is_open = |namespace: &Item| !self.objects_in(namespace).is_empty();
-        let wanted = if self.namespaces.iter().any(|it| is_open(it)) {
-            self.namespaces.iter().filter(|it| is_open(it) || severity(it) > 0).count()
+        let wanted = if self.namespaces.iter().any(|other| is_open(other)) {
+            self.namespaces.iter().filter(|other| is_open(other) || severity(other) > 0).count()
         } else {
             self.namespaces.len()
         };
@@ -279,6 +294,7 @@ impl<'a> Outside<'a> {
         let mut shown: Slots<'_> = self.namespaces.iter().copied().map(Some).collect();
         if hidden.hidden > 0 || wanted.min(count_fitting(row.w, NAMESPACE_W, GAP)) < shown.len() {
             let most = count_fitting(row.w - BUTTON_W, NAMESPACE_W, GAP).min(wanted);
+            // A problem outweighs any rank.
             let priority = |other: &Item| 8 * severity(other) + other.rank.clamp(0, 7) as u8;
             for other in cut(&mut shown, most, &priority) {
                 hide(&mut hidden, other);
@@ -291,7 +307,8 @@ impl<'a> Outside<'a> {
         }
     }
 
-    /// Returns the objects of a folded namespace: the subject, failing ones, the workloads, then the rest.
+    /// Returns the objects of a folded namespace: the subject, failing ones, the workloads, then
+    /// the rest.
     fn objects_in(&self, namespace: &Item) -> Vec<&'a Rc<Item>> {
         let is_card = |item: &&Rc<Item>| {
             let is_on_map = matches!(item.model, Model::Application(MapItem::Card(_)));
@@ -318,6 +335,7 @@ impl<'a> Outside<'a> {
             }
             _ => (model!(namespace, Tile).detail, Look::Normal),
         };
+
         let long =
             if area.is_narrow() { caption.clone() } else { format!("Namespace · {caption}") };
         let name_w = width_of(&namespace.label, T15.bold());
@@ -328,7 +346,7 @@ impl<'a> Outside<'a> {
         };
 
         let inner = area.inset(PADDING);
-        let (title, rest) = inner.split_left(inner.w.min(text_w + 36.0), 2.0 * GAP);
+        let (title, rest) = inner.split_left(inner.w.min(text_w + FRAME_W), 2.0 * GAP);
         let name = Card {
             glyph: "k-namespace",
             name: &namespace.label,
@@ -340,25 +358,23 @@ impl<'a> Outside<'a> {
             painter.region(local, look);
             painter.card_contents(title.moved(-area.x, -area.y), name);
         });
-        self.draw_folded_objects(
-            scene,
-            &self.objects_in(namespace),
-            rest.centered(rest.w, TILE_H.min(rest.h - 4.0)),
-        );
+        let row = rest.centered(rest.w, TILE_H.min(rest.h - 4.0));
+        self.draw_folded_objects(scene, &self.objects_in(namespace), row);
     }
 
     /// Draws as many objects as fit in a row. Pods follow their workload, with names if all fit.
     fn draw_folded_objects(&self, scene: &mut Scene, objects: &[&Rc<Item>], mut row: Area) {
         let pods =
             |object: &Item| children(self.board, Some(&object.key), Kind::Pod).collect::<Vec<_>>();
-        let pill_w = |pod: &Item| width_of(&pod.label, T13.bold()) + 36.0;
+        let pill_w = |pod: &Item| width_of(&pod.label, T13.bold()) + FRAME_W;
         let named_w = |object: &&Rc<Item>| {
             cards::tile_width(object)
                 + GAP
                 + pods(object).iter().map(|pod| pill_w(pod) + GAP).sum::<f64>()
         };
         let has_names =
-            objects.iter().filter(|it| cards::is_workload(it)).map(named_w).sum::<f64>() <= row.w;
+            objects.iter().filter(|object| cards::is_workload(object)).map(named_w).sum::<f64>()
+                <= row.w;
 
         for object in objects {
             let pods = pods(object);
@@ -374,14 +390,11 @@ impl<'a> Outside<'a> {
             for pod in pods {
                 if has_names {
                     (area, row) = row.split_left(pill_w(pod), GAP);
-                    scene.pod(
-                        pod,
-                        area.centered(area.w, 30.0),
-                        PillStyle { is_background: true, ..PillStyle::default() },
-                    );
+                    let style = PillStyle { is_background: true, ..PillStyle::default() };
+                    scene.pod(pod, area.centered(area.w, PILL_H), style);
                 } else {
-                    (area, row) = row.split_left(14.0, DOT_PITCH - 14.0);
-                    scene.pod_dot(pod, (area.center_x(), area.center_y()), area.w);
+                    (area, row) = row.split_left(DOT_SIZE, DOT_PITCH - DOT_SIZE);
+                    scene.pod_dot(pod, area.center(), area.w);
                 }
             }
         }

@@ -16,6 +16,10 @@ const CROSSING_COST: f64 = 24.0;
 const OVERLAP_FACTOR: f64 = 12.0;
 const BOX_FACTOR: f64 = 200.0;
 const OFF_CENTER_FACTOR: f64 = 1.1;
+/// A wire that comes closer to a box counts as crossing it.
+const BOX_MARGIN: f64 = 4.0;
+/// Up to this length of a side, a port pays the full cost for being off its middle.
+const SHORT_SIDE: f64 = 40.0;
 
 /// What a wire has to avoid.
 pub struct Router<'a> {
@@ -34,7 +38,8 @@ struct Port {
     off_center: f64,
 }
 
-/// The search's states: each crossing of two lines, reached horizontally or vertically.
+/// The search's states: each crossing of two lines, reached horizontally or vertically. A state's
+/// lowest bit is set for the latter, so flipping it is a bend.
 struct Grid {
     xs: Vec<f64>,
     ys: Vec<f64>,
@@ -48,17 +53,21 @@ pub fn segment(a: Point, b: Point) -> Area {
 impl Router<'_> {
     /// Returns the corners of the cheapest route from the edge of one box to the edge of another.
     pub fn route(&self, from: Area, to: Area) -> Vec<Point> {
-        let (starts, ends) = (ports(from, to), ports(to, from));
+        let starts = ports(from, to);
+        let ends = ports(to, from);
         let grid = self.grid(starts.iter().chain(&ends));
         let port_cost =
-            |it: &Port| self.cost(it.edge, it.front) + it.off_center * OFF_CENTER_FACTOR;
+            |port: &Port| self.cost(port.edge, port.front) + port.off_center * OFF_CENTER_FACTOR;
         let end_states: Vec<usize> = ends.iter().map(|port| grid.state(port)).collect();
 
         // One more state follows all the ends.
         let goal = 2 * grid.xs.len() * grid.ys.len();
+        // For each state, the cost of the cheapest known route to it, and the state before it
+        // there.
         let mut best = vec![(f64::MAX, None); goal + 1];
         let mut is_done = vec![false; goal + 1];
         let mut queue = BinaryHeap::new();
+
         let mut steps: Vec<(usize, f64)> =
             starts.iter().map(|port| (grid.state(port), port_cost(port))).collect();
         let mut current = None;
@@ -92,6 +101,7 @@ impl Router<'_> {
         let mut states: Vec<usize> =
             std::iter::successors(best[goal].1, |at| best[*at].1).collect();
         states.reverse();
+
         let edge = |ports: &[Port], state: Option<&usize>| {
             ports.iter().find(|port| Some(&grid.state(port)) == state).map(|port| port.edge)
         };
@@ -104,6 +114,7 @@ impl Router<'_> {
             .collect()
     }
 
+    /// Returns the lines through the ports, around the boxes and beside other wires.
     fn grid<'p>(&self, ports: impl Iterator<Item = &'p Port>) -> Grid {
         let (mut xs, mut ys): (Vec<f64>, Vec<f64>) = ports.map(|port| port.front).unzip();
         let boxes = self.boxes.iter().map(|area| area.padded(-CLEARANCE, -CLEARANCE));
@@ -123,6 +134,7 @@ impl Router<'_> {
         Grid { xs, ys }
     }
 
+    /// Returns the cost of a straight piece of wire.
     fn cost(&self, a: Point, b: Point) -> f64 {
         let line = segment(a, b);
         let length = line.w + line.h;
@@ -130,7 +142,7 @@ impl Router<'_> {
         let widened =
             |by: f64| if is_vertical { line.padded(-by, 0.0) } else { line.padded(0.0, -by) };
 
-        let is_blocked = self.boxes.iter().any(|area| area.overlaps(widened(4.0)));
+        let is_blocked = self.boxes.iter().any(|area| area.overlaps(widened(BOX_MARGIN)));
         if is_blocked || !self.bounds.contains(line) {
             return length * BOX_FACTOR;
         }
@@ -185,7 +197,7 @@ fn ports(area: Area, other: Area) -> Vec<Port> {
             [middle, middle - aside, middle + aside, other_start + other_length / 2.0, shared];
         let reach = (length / 2.0 - CORNER).max(0.0);
         // Leaving the middle of a long side matters less.
-        let weight = (40.0 / length).min(1.0);
+        let weight = (SHORT_SIDE / length).min(1.0);
         let places = places.into_iter().filter(move |at| (at - middle).abs() <= reach);
         places.map(move |at| (at.round(), (at - middle).abs() * weight))
     };
@@ -204,6 +216,7 @@ fn ports(area: Area, other: Area) -> Vec<Port> {
     ports
 }
 
+/// Returns the Manhattan distance to a box, which never overestimates the rest of a route.
 fn distance((x, y): Point, to: Area) -> f64 {
     (to.x - x).max(x - to.right()).max(0.0) + (to.y - y).max(y - to.bottom()).max(0.0)
 }

@@ -43,7 +43,7 @@ pub fn place(
 
         let wanted = |card: usize| {
             let users =
-                placed.iter().filter(|(user, _)| peers(overview, card).any(|it| it == *user));
+                placed.iter().filter(|(user, _)| peers(overview, card).any(|peer| peer == *user));
             let center = users.map(|(_, area)| area.center_x()).reduce(f64::min);
             let w = overview.widths[card] + growth;
             (card, Area { x: center.unwrap_or(space.x) - w / 2.0, y, w, h })

@@ -1,4 +1,5 @@
-//! Draws the lines of a whole application: solid for requests and storage, dashed for configuration.
+//! Draws the lines of a whole application: solid for requests and storage, dashed for
+//! configuration.
 
 use std::rc::Rc;
 
@@ -17,6 +18,8 @@ use crate::shapes::Look;
 const OVERHANG: f64 = 6.0;
 /// The distance between a failing wire's cross and its end.
 const CROSS_DISTANCE: f64 = 14.0;
+/// How far from a selector's wire the pointer still counts as on it.
+const HIT_MARGIN: f64 = 4.0;
 
 /// A wire between two figures.
 struct Line {
@@ -33,7 +36,9 @@ impl Overview<'_> {
         let selected = selected.and_then(|key| self.figure_of(scene, key)?.item.clone());
         let mut lines = self.route(scene, plan);
         for line in lines.iter_mut().filter(|line| line.look != Look::Failed) {
-            if selected.as_ref().is_some_and(|it| it.key == line.from.key || it.key == line.to.key)
+            if selected
+                .as_ref()
+                .is_some_and(|item| item.key == line.from.key || item.key == line.to.key)
             {
                 line.look = Look::Active;
             }
@@ -54,7 +59,7 @@ impl Overview<'_> {
             add_routes(scene, &line.from, &line.to, points);
             if line.kind == WireKind::Selector {
                 for pair in points.windows(2) {
-                    let area = segment(pair[0], pair[1]).padded(-4.0, -4.0);
+                    let area = segment(pair[0], pair[1]).padded(-HIT_MARGIN, -HIT_MARGIN);
                     scene.painter().shows_of(area, &line.from.key, "spec.selector");
                 }
             }
@@ -77,6 +82,7 @@ impl Overview<'_> {
 
     /// Finds a route for each wire. Requests come first, and get the straightest.
     fn route(&self, scene: &Scene, plan: &Plan<'_>) -> Vec<Line> {
+        // Wires avoid the outermost boxes, and the three sides of the region that have no header.
         let mut boxes: Vec<Area> = Vec::new();
         let texts = scene.texts().into_iter().map(|(_, area)| area);
         for area in scene.figures().map(|figure| figure.area()).chain(texts) {
@@ -108,7 +114,8 @@ impl Overview<'_> {
         let mut lines: Vec<Line> = Vec::new();
         for (wire, start, end) in wires {
             let (Some(from), Some(to)) = (start.item.clone(), end.item.clone()) else { continue };
-            let is_drawn = lines.iter().any(|it| it.from.key == from.key && it.to.key == to.key);
+            let is_drawn =
+                lines.iter().any(|line| line.from.key == from.key && line.to.key == to.key);
             // The controller's requests already show where an entry point leads.
             let is_served = wire.kind == WireKind::Backend && self.is_entered(&to);
             if from.key == to.key || is_drawn || is_served {
@@ -118,9 +125,10 @@ impl Overview<'_> {
             // Lines of one kind that start at the same card may share a trunk.
             let look = look_of(self.board, wire, &from);
             let others =
-                lines.iter().filter(|it| (&it.from.key, it.kind) != (&from.key, wire.kind));
-            let segments =
-                others.flat_map(|it| it.points.windows(2)).map(|it| segment(it[0], it[1]));
+                lines.iter().filter(|line| (&line.from.key, line.kind) != (&from.key, wire.kind));
+            let segments = others
+                .flat_map(|line| line.points.windows(2))
+                .map(|pair| segment(pair[0], pair[1]));
             let router = Router { bounds, boxes: &boxes, taken: segments.chain(outline).collect() };
             let points = router.route(start.area(), end.area());
             lines.push(Line { from, to, kind: wire.kind, look, points });
@@ -140,7 +148,7 @@ impl Overview<'_> {
         let parent = self.board.item(key).and_then(|item| item.parent.as_ref());
         let card = self.cards.iter().find(|card| Some(&card.key) == parent);
         let namespace = key.split('/').nth(1);
-        let row = self.outside.namespaces.iter().find(|it| Some(it.name.as_str()) == namespace);
+        let row = self.outside.namespaces.iter().find(|row| Some(row.name.as_str()) == namespace);
         scene.figure(&card.or(row)?.key).map(Rc::as_ref)
     }
 }
@@ -151,7 +159,8 @@ fn add_routes(scene: &mut Scene, from: &Item, to: &Item, points: &[Point]) {
         let is_in_row = |item: &Item| end.kind == Kind::Namespace && item.namespace == end.name;
         scene.items().filter(|item| item.key == end.key || is_in_row(item)).cloned().collect()
     };
-    let (starts, targets) = (ends(from), ends(to));
+    let starts = ends(from);
+    let targets = ends(to);
     for start in &starts {
         for target in &targets {
             scene.route_only(&start.key, &target.key, points);

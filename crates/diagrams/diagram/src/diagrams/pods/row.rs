@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use protocol::Item;
 
-use super::{BUTTON_H, DOT_PITCHES, Placement, PodGrid, dot_positions};
+use super::{BUTTON_H, DOT_PITCH_MIN, Placement, PodGrid, dot_positions};
 use crate::area::Area;
 use crate::diagrams::fitting::{cut, priority, promote};
 use crate::diagrams::overflow::hide;
+use crate::shapes::DOT_SIZE;
 
-const PITCH: f64 = DOT_PITCHES[3];
-const DOT_SIZE: f64 = 14.0;
-/// The minimum and maximum width of a pill.
-const PILL_W: (f64, f64) = (112.0, 176.0);
+const PITCH: f64 = DOT_PITCH_MIN;
+const PILL_W_MIN: f64 = 112.0;
+const PILL_W_MAX: f64 = 176.0;
 const GAP: f64 = 4.0;
 /// The width of a "+N" button.
 const BUTTON_W: f64 = 38.0;
@@ -20,7 +20,7 @@ const BUTTON_W: f64 = 38.0;
 impl<'a> PodGrid<'a> {
     /// Places pills, then dots, then a count, from left to right.
     pub fn place_in_row(self, area: Area) -> Placement<'a> {
-        self.squeeze_into_row(area, PILL_W.0)
+        self.squeeze_into_row(area, PILL_W_MIN)
     }
 
     /// Like [`Self::place_in_row`], but pills can be as narrow as `w_min` if no Pod is then a dot.
@@ -39,16 +39,17 @@ impl<'a> PodGrid<'a> {
             more = Some((button.centered(button.w, BUTTON_H), self.unsent));
         }
 
+        // As many Pods get pills as leave space for the others' dots.
         let count = self.slots.len();
         let fits = |named: &usize| {
-            let pill_w = if *named == count { w_min } else { PILL_W.0 };
+            let pill_w = if *named == count { w_min } else { PILL_W_MIN };
             *named as f64 * (pill_w + GAP) + dots_w(count - named) <= area.w
         };
-        let named = (1..=count).rev().find(fits).filter(|_| area.h >= BUTTON_H).unwrap_or(0);
+        let named = if area.h >= BUTTON_H { (1..=count).rev().find(fits).unwrap_or(0) } else { 0 };
         promote(&mut self.slots, named, &priority);
         let pods: Vec<&Rc<Item>> = self.slots.into_iter().flatten().collect();
 
-        let pill_w = ((area.w - dots_w(count - named)) / named as f64 - GAP).min(PILL_W.1);
+        let pill_w = ((area.w - dots_w(count - named)) / named as f64 - GAP).min(PILL_W_MAX);
         let mut pills = Vec::new();
         for pod in &pods[..named] {
             let pill;

@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::model::pod::Timeline;
 use protocol::{Item, Kind, StatusIcon};
 
-use super::{DOT, Lanes, draw_name, forms, requests};
+use super::{DOT, Lanes, NEAR, draw_name, forms, requests};
 use crate::area::{Area, Point};
 use crate::board::Board;
 use crate::diagrams::area::children;
@@ -30,6 +30,12 @@ const PROXY_LANES: usize = 2;
 /// From this height, the Service has a header card.
 const HEADER_FROM_H: f64 = 300.0;
 const ARROW_HEAD: f64 = 8.0;
+/// The space before the text in a bar or after it, and before the text after a dot.
+const BAR_PADDING: f64 = 8.0;
+const EVENT_TEXT_GAP: f64 = 12.0;
+const WAIT_BAR_H: f64 = 20.0;
+/// From this distance between lanes, an event's text can have two lines.
+const TWO_LINES_FROM_PITCH: f64 = 40.0;
 
 /// The items of a termination.
 struct Termination<'a> {
@@ -37,7 +43,8 @@ struct Termination<'a> {
     kubelet: &'a Rc<Item>,
     api_server: &'a Rc<Item>,
     endpoints: &'a Rc<Item>,
-    /// Sorted by the time of their update, so that arrows only cross lanes that are already updated.
+    /// Sorted by the time of their update, so that arrows only cross lanes that are already
+    /// updated.
     proxies: Vec<&'a Rc<Item>>,
 }
 
@@ -72,9 +79,10 @@ pub fn draw(
 
     let captions = [&*t!("lane-to", target = timeline.target)];
     let card = Card { name: t!("lane-requests"), captions: &captions, ..Card::default() };
-    match has_header {
-        true => draw_name(scene.painter(), lanes.name_area(last), card, Look::Normal),
-        false => lanes.draw_item(scene, last, head, card),
+    if has_header {
+        draw_name(scene.painter(), lanes.name_area(last), card, Look::Normal)
+    } else {
+        lanes.draw_item(scene, last, head, card)
     }
     requests::draw(scene.painter(), &lanes, last, head);
     lanes.panel.bottom()
@@ -93,12 +101,8 @@ fn draw_preview(painter: &mut Painter, lanes: &Lanes) {
         draw_name(painter, lanes.name_area(lane), Card { name, ..Card::default() }, Look::Absent);
 
         let style = lanes.text_style().ink(Ink::OnTimeQuiet);
-        painter.label_if_fits(
-            (lanes.left(), lanes.y(lane)),
-            lanes.right() - lanes.left(),
-            action,
-            style,
-        );
+        let at = (lanes.left(), lanes.y(lane));
+        painter.label_if_fits(at, lanes.right() - lanes.left(), action, style);
     }
 }
 
@@ -128,18 +132,14 @@ impl<'a> Termination<'a> {
             lanes.shade(painter, (from, to), Look::Failed);
         }
 
-        // The arrows to the nodes run along the EndpointSlice lane, and cross the nodes above theirs.
+        // The arrows to the nodes run along the EndpointSlice lane, and cross the nodes above
+        // theirs.
         let updates = self.proxies.iter().filter_map(|proxy| rules_updated_at(proxy));
         let updates: Vec<f64> = updates.map(|at| lanes.axis.x(at as f64)).collect();
         draw_bars(painter, lanes, POD, self.pod, &[]);
         for (index, proxy) in self.proxies.iter().enumerate() {
-            draw_bars(
-                painter,
-                lanes,
-                FIRST_PROXY + index,
-                proxy,
-                updates.get(index + 1..).unwrap_or_default(),
-            );
+            let crossings = updates.get(index + 1..).unwrap_or_default();
+            draw_bars(painter, lanes, FIRST_PROXY + index, proxy, crossings);
         }
 
         self.draw_arrows(painter, lanes, &updates);
@@ -150,12 +150,8 @@ impl<'a> Termination<'a> {
 
     fn draw_names(&self, scene: &mut Scene, lanes: &Lanes) {
         let mut draw = |lane: usize, item: &Rc<Item>, captions: &[&str]| {
-            lanes.draw_item(
-                scene,
-                lane,
-                item,
-                Card { name: &item.label, captions, ..Card::default() },
-            );
+            let card = Card { name: &item.label, captions, ..Card::default() };
+            lanes.draw_item(scene, lane, item, card);
         };
         draw(POD, self.pod, &[]);
         draw(KUBELET, self.kubelet, &[&self.kubelet.name]);
@@ -164,8 +160,9 @@ impl<'a> Termination<'a> {
 
         for (index, proxy) in self.proxies.iter().enumerate() {
             let ranked = format!("{}, {}", proxy.name, proxy.state.note);
-            let captions = [ranked.as_str(), proxy.name.as_str()];
-            draw(FIRST_PROXY + index, proxy, &captions[usize::from(proxy.state.note.is_empty())..]);
+            let captions: &[&str] =
+                if proxy.state.note.is_empty() { &[&proxy.name] } else { &[&ranked, &proxy.name] };
+            draw(FIRST_PROXY + index, proxy, captions);
         }
     }
 
@@ -189,7 +186,8 @@ impl<'a> Termination<'a> {
             draw_cause(painter, deleted, (x, y));
         }
         for (index, update) in updates.iter().enumerate() {
-            let (update, top) = (update.max(x), lanes.y(FIRST_PROXY + index) - half_bar);
+            let update = update.max(x);
+            let top = lanes.y(FIRST_PROXY + index) - half_bar;
             painter.pointed(&[(x, y), (update, y), (update, top)], ARROW_HEAD, "on-time");
         }
     }
@@ -204,13 +202,12 @@ fn rules_updated_at(proxy: &Item) -> Option<u64> {
 fn draw_cause(painter: &mut Painter, (x, y): Point, (to_x, to_y): Point) {
     let tip_y = to_y + (DOT + 1.0).copysign(y - to_y);
     let middle = (y + to_y) / 2.0;
-    match to_x - x < 3.0 * DOT {
-        true => painter.pointed(&[(to_x, y), (to_x, tip_y)], ARROW_HEAD, "on-time"),
+    if to_x - x < NEAR {
+        painter.pointed(&[(to_x, y), (to_x, tip_y)], ARROW_HEAD, "on-time");
+    } else {
         // The later lane has a bar for the wait, so the arrow stays between the lanes.
-        false => {
-            let points = [(x, y), (x, middle), (to_x, middle), (to_x, tip_y)];
-            painter.pointed(&points, ARROW_HEAD, "on-time");
-        }
+        let points = [(x, y), (x, middle), (to_x, middle), (to_x, tip_y)];
+        painter.pointed(&points, ARROW_HEAD, "on-time");
     }
 }
 
@@ -229,15 +226,20 @@ fn draw_bars(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item, cro
         let bar = lanes.bar(lane, (from, to - 2.0));
         painter.time_bar(bar, &[], look);
 
+        // The text starts after the last arrow that would cross it.
         let style = lanes.text_style().bold();
         let text_end = from + 14.0 + width_of(&span.word, style);
         let crossing = crossings.iter().rfind(|x| (from..text_end.min(to)).contains(x));
-        let left = crossing.unwrap_or(&from) + 8.0;
+        let left = crossing.unwrap_or(&from) + BAR_PADDING;
         let at = (left, bar.center_y());
-        let mut texts = forms(&span.word).into_iter();
-        let is_named = texts.any(|text| painter.label_if_fits(at, to - left - 5.0, text, style));
+        let is_named = painter.first_label(at, to - left - 5.0, &forms(&span.word), style);
         if !is_named && look == Look::Failed {
-            lanes.caption(painter, (bar.right() + 8.0, at.1), lanes.right(), &forms(&span.word));
+            lanes.caption(
+                painter,
+                (bar.right() + BAR_PADDING, at.1),
+                lanes.right(),
+                &forms(&span.word),
+            );
         }
     }
 }
@@ -254,23 +256,23 @@ fn draw_events(
     for span in &item.spans {
         let (from, to) = lanes.axis.ends(span);
         if span.to.is_some() {
-            let bar = lanes.bar(lane, (from, to)).centered(to - from, 20.0);
+            let bar = lanes.bar(lane, (from, to)).centered(to - from, WAIT_BAR_H);
             painter.time_bar(bar, &[&span.word], Look::Normal);
             continue;
         }
 
         painter.circle(from, y, DOT, "time-event");
         let texts = forms(&span.word);
-        let left = arrow_end.unwrap_or(from).max(from) + 12.0;
+        let left = arrow_end.unwrap_or(from).max(from) + EVENT_TEXT_GAP;
         let right = lanes.right() + 10.0;
         if lanes.caption(painter, (left, y), right, &texts).is_some() {
             continue;
         }
 
         if arrow_end.is_some() {
-            lanes.caption(painter, (from + 12.0, y - 10.0), right, &texts);
+            lanes.caption(painter, (from + EVENT_TEXT_GAP, y - 10.0), right, &texts);
         } else if let [first, second] = &lines(&span.word, right - left, T12, 3)[..]
-            && lanes.pitch >= 40.0
+            && lanes.pitch >= TWO_LINES_FROM_PITCH
         {
             painter.label((left, y - 7.5), right - left, first, T12.ink(Ink::OnTime));
             painter.label((left, y + 7.5), right - left, second, T12.ink(Ink::OnTime));

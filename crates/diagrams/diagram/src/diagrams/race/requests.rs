@@ -5,10 +5,12 @@ use protocol::{Item, StatusIcon, TimeRange};
 use super::Lanes;
 use crate::painter::{Painter, n};
 
-/// The minimum distance between marks.
-const APART: f64 = 17.0;
-/// The distance between marks when there are many, and they are drawn smaller in several rows.
-const CLOSE: f64 = 9.0;
+/// The minimum distance between marks, and their radius.
+const PITCH: f64 = 17.0;
+const RADIUS: f64 = 5.0;
+/// The same when there are many, and they are drawn in several rows.
+const CROWDED_PITCH: f64 = 9.0;
+const CROWDED_RADIUS: f64 = 3.0;
 const ROWS_MAX: f64 = 5.0;
 
 /// Draws the requests, and a note on where later ones went.
@@ -18,25 +20,28 @@ pub fn draw(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item) {
         item.spans.iter().partition(|span| span.mark == StatusIcon::Plain);
     base::sort::by_key(&mut marks, |span| span.from);
 
-    let (count, width) = (marks.len() as f64, lanes.right() - lanes.left());
-    let (apart, size) = if count * APART <= width { (APART, 5.0) } else { (CLOSE, 3.0) };
-    let rows =
-        (count * apart / width).ceil().clamp(1.0, ROWS_MAX.min((lanes.pitch / CLOSE).floor()));
+    let count = marks.len() as f64;
+    let width = lanes.right() - lanes.left();
+    let (pitch, radius) =
+        if count * PITCH <= width { (PITCH, RADIUS) } else { (CROWDED_PITCH, CROWDED_RADIUS) };
+    let rows = (count * pitch / width)
+        .ceil()
+        .clamp(1.0, ROWS_MAX.min((lanes.pitch / CROWDED_PITCH).floor()));
     let columns = marks.chunks(rows as usize);
-    let places = spaced(columns.clone().map(|column| x(column[0])).collect(), apart, lanes.right());
+    let places = spaced(columns.clone().map(|column| x(column[0])).collect(), pitch, lanes.right());
 
     // There may be thousands of crosses, so they are one path.
     let mut crosses = String::new();
     for (column, x) in columns.zip(&places) {
         for (row, span) in column.iter().enumerate() {
-            let y = lanes.y(lane) + (row as f64 - (rows - 1.0) / 2.0) * CLOSE;
+            let y = lanes.y(lane) + (row as f64 - (rows - 1.0) / 2.0) * CROWDED_PITCH;
             if span.mark != StatusIcon::Failed {
-                painter.circle(*x, y, size, "time-served");
+                painter.circle(*x, y, radius, "time-served");
                 continue;
             }
-            let (left, right, top, bottom) = (n(x - size), n(x + size), n(y - size), n(y + size));
-            crosses
-                .push_str(&format!("M{left} {top}L{right} {bottom}M{right} {top}L{left} {bottom}"));
+            let [left, right] = [x - radius, x + radius].map(n);
+            let [top, bottom] = [y - radius, y + radius].map(n);
+            crosses += &format!("M{left} {top}L{right} {bottom}M{right} {top}L{left} {bottom}");
         }
     }
     if !crosses.is_empty() {
@@ -50,16 +55,18 @@ pub fn draw(painter: &mut Painter, lanes: &Lanes, lane: usize, item: &Item) {
 }
 
 /// Spreads out overlapping marks, keeping their order and staying left of `right`.
-fn spaced(mut places: Vec<f64>, apart: f64, right: f64) -> Vec<f64> {
+fn spaced(mut places: Vec<f64>, pitch: f64, right: f64) -> Vec<f64> {
     let Some(first) = places.first() else { return places };
-    let apart = apart.min((right - first).max(0.0) / places.len() as f64);
+    let pitch = pitch.min((right - first).max(0.0) / places.len() as f64);
+
+    // Push the marks to the right, and then back from the end.
     for i in 1..places.len() {
-        places[i] = places[i].max(places[i - 1] + apart);
+        places[i] = places[i].max(places[i - 1] + pitch);
     }
-    let mut most = right;
+    let mut limit = right;
     for place in places.iter_mut().rev() {
-        *place = place.min(most);
-        most = *place - apart;
+        *place = place.min(limit);
+        limit = *place - pitch;
     }
     places
 }
@@ -69,7 +76,7 @@ mod tests {
     use super::*;
 
     fn check(places: &[f64], want: &[f64]) {
-        assert_eq!(spaced(places.to_vec(), APART, 100.0), want);
+        assert_eq!(spaced(places.to_vec(), PITCH, 100.0), want);
     }
 
     #[test]

@@ -21,8 +21,12 @@ const SMALL_H: f64 = 26.0;
 const STEM: f64 = 8.0;
 const GAP: f64 = 4.0;
 const BESIDE_W_MAX: f64 = 230.0;
-/// The width of a large chip apart from its text.
+/// The width of a large and of a small chip apart from their text.
 const CHIP_FRAME_W: f64 = 50.0;
+/// The width that a large chip asks for beyond its text, which has a little slack.
+const CHIP_EXTRA_W: f64 = 52.0;
+const RADIUS: f64 = 8.0;
+const SMALL_CHIP_FRAME_W: f64 = SMALL_H + 8.0;
 
 /// Where a Pod's labels are drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -72,7 +76,7 @@ impl ChipStyle {
     /// Returns the width of a chip. Its knob always counts, so that a lesson's layout is the same.
     fn chip_w(self, text: &str) -> f64 {
         match self {
-            ChipStyle::Below(_) | ChipStyle::Beside => width_of(text, T14.mono()) + 52.0,
+            ChipStyle::Below(_) | ChipStyle::Beside => width_of(text, T14.mono()) + CHIP_EXTRA_W,
             _ => width_of(text, T12.mono()) + SMALL_H + 9.0,
         }
     }
@@ -109,7 +113,7 @@ fn labels<'a>(
     style: ChipStyle,
 ) -> impl Iterator<Item = &'a Rc<Item>> {
     let with_rank =
-        move |rank| children(board, Some(&pod.key), Kind::Cell).find(|it| it.rank == rank);
+        move |rank| children(board, Some(&pod.key), Kind::Cell).find(|label| label.rank == rank);
     (0..style.count() as i64).filter_map(with_rank)
 }
 
@@ -133,8 +137,9 @@ pub fn draw(scene: &mut Scene, board: &Board, pod: &Item, pill: Area, chips: Chi
             row.centered(style.chip_w(&label.label).max(chips.width), h)
         };
 
-        let frame_w = if area.h < CONTROL_H { SMALL_H + 8.0 } else { CHIP_FRAME_W };
-        // A label that was just removed leaves an empty place, or the Pod would seem to still have it.
+        let frame_w = if area.h < CONTROL_H { SMALL_CHIP_FRAME_W } else { CHIP_FRAME_W };
+        // A label that was just removed leaves an empty place, or the Pod would seem to still have
+        // it.
         let is_removed =
             matches!(model!(label, Label), Label::Missing) && model!(pod, Backend).has_left;
         let text = if is_removed {
@@ -149,7 +154,7 @@ pub fn draw(scene: &mut Scene, board: &Board, pod: &Item, pill: Area, chips: Chi
             Label::Differs | Label::Untested => ChipFill::Plain,
         };
 
-        scene.object(label, area, 8.0, &mut |painter, area| {
+        scene.object(label, area, RADIUS, &mut |painter, area| {
             match (index, style.is_beside()) {
                 (_, true) => painter.across(-STEM, 0.0, area.center_y(), "stem"),
                 (0, false) => painter.down(area.center_x(), -STEM, 0.0, "stem"),

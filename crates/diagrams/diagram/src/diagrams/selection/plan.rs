@@ -7,20 +7,27 @@ use super::Selected;
 use super::chips::{ChipStyle, Chips};
 use crate::area::Area;
 use crate::diagrams::pods::{Placement, PodGrid};
-use crate::shapes::pill_width;
+use crate::shapes::{STATUS_PILL_H, pill_width};
 
 /// The space to the left of each Pod, for its wire.
 pub const GUTTER: f64 = 24.0;
 /// The gap between the groups.
 const GAP: f64 = 10.0;
-/// The shares of the area that the matching Pods can get, in percent. A crowded diagram is costly to
-/// arrange, so it tries fewer.
+/// The shares of the area that the matching Pods can get, in percent. A crowded diagram is costly
+/// to arrange, so it tries fewer.
 const SHARES: [u8; 13] = [20, 25, 30, 35, 40, 45, 50, 55, 60, 65, 70, 75, 80];
 const CROWDED_SHARES: [u8; 3] = [35, 50, 65];
 const CROWDED_FROM: usize = 48;
 /// The smallest group.
 const GROUP_W_MIN: f64 = 150.0;
 const GROUP_H_MIN: f64 = 58.0;
+/// What it costs to give a group more than its Pods' share of the area.
+const UNFAIR_SHARE_COST: f64 = 0.3;
+/// The share of its quality that a group must keep when it's made to look like the other.
+const MATCHED_QUALITY_MIN: f64 = 0.6;
+/// From this height, a group has a larger caption. From this width, its wires get wider margins.
+const ROOMY_FROM_H: f64 = 200.0;
+const ROOMY_FROM_W: f64 = 300.0;
 
 /// Where the Pods that don't match are.
 #[derive(Clone, Copy, PartialEq)]
@@ -81,7 +88,11 @@ impl<'a> Plan<'a> {
             let groups = (matching.best(first), others.best(second));
 
             // Among equals, each Pod gets the same space.
-            (joint_quality(&groups.0, &groups.1) - 0.3 * (share - fair_share).abs(), groups)
+            (
+                joint_quality(&groups.0, &groups.1)
+                    - UNFAIR_SHARE_COST * (share - fair_share).abs(),
+                groups,
+            )
         });
         let best = attempts.max_by(|a, b| a.0.total_cmp(&b.0));
         let (_, (first, second)) = best.expect("there are shares to try");
@@ -89,7 +100,8 @@ impl<'a> Plan<'a> {
         // Pods on both sides look alike if they can.
         let pill_h = |group: &Group<'_>| group.placement.pills.first().map(|(_, pill)| pill.h);
         let are_labeled = first.chips.style.count() > 0 && second.chips.style.count() > 0;
-        let (Some(a), Some(b), true) = (pill_h(&first), pill_h(&second), are_labeled) else {
+        let (Some(first_h), Some(second_h), true) = (pill_h(&first), pill_h(&second), are_labeled)
+        else {
             return Plan { matching: first, others: Some(second) };
         };
         let position = |group: &Group<'_>| {
@@ -97,8 +109,8 @@ impl<'a> Plan<'a> {
         };
         let style = position(&first).max(position(&second));
         Plan {
-            matching: matching.limited(first, style, a.min(b)),
-            others: Some(others.limited(second, style, a.min(b))),
+            matching: matching.limited(first, style, first_h.min(second_h)),
+            others: Some(others.limited(second, style, first_h.min(second_h))),
         }
     }
 }
@@ -107,12 +119,18 @@ impl<'a> Plan<'a> {
 /// like the smaller one.
 fn joint_quality(matching: &Group<'_>, others: &Group<'_>) -> f64 {
     const UNLABELED_PENALTY: f64 = 0.6;
+    const MATCHING_WEIGHT: f64 = 1.5;
+    /// The weights of the worse group, and of both groups as they are.
+    const WORSE_WEIGHT: f64 = 0.95;
+    const SEPARATE_WEIGHT: f64 = 0.05;
 
-    let separate = 1.5 * matching.quality.ln() + others.quality.ln();
+    let separate = MATCHING_WEIGHT * matching.quality.ln() + others.quality.ln();
     if matching.chips.style.count() == 0 || others.chips.style.count() == 0 {
         return separate - UNLABELED_PENALTY;
     }
-    0.95 * 2.5 * matching.quality.min(others.quality).ln() + 0.05 * separate
+
+    let worse = matching.quality.min(others.quality).ln();
+    WORSE_WEIGHT * (MATCHING_WEIGHT + 1.0) * worse + SEPARATE_WEIGHT * separate
 }
 
 fn divide(area: Area, split: Split, share: f64) -> (Area, Area) {
@@ -156,7 +174,10 @@ impl<'a> Candidate<'a> {
     fn limited(&self, group: Group<'a>, style: usize, pill_h: f64) -> Group<'a> {
         let place = |chips: Chips| self.place(group.area, chips, group.has_gutters, Some(pill_h));
         let attempts = [self.chips.get(style).copied().unwrap_or(group.chips), group.chips];
-        let fitting = attempts.into_iter().map(place).find(|it| it.quality > 0.6 * group.quality);
+        let fitting = attempts
+            .into_iter()
+            .map(place)
+            .find(|other| other.quality > MATCHED_QUALITY_MIN * group.quality);
         fitting.unwrap_or(group)
     }
 
@@ -167,13 +188,13 @@ impl<'a> Candidate<'a> {
         has_gutters: bool,
         pill_h_max: Option<f64>,
     ) -> Group<'a> {
-        let is_roomy = area.h >= 200.0;
+        let is_roomy = area.h >= ROOMY_FROM_H;
         let (top, caption_h) = match (self.has_caption, is_roomy) {
             (false, _) => (4.0, 0.0),
             (true, false) => (10.0, 22.0),
             (true, true) => (14.0, 30.0),
         };
-        let side = if has_gutters && area.w >= 300.0 { 12.0 } else { 8.0 };
+        let side = if has_gutters && area.w >= ROOMY_FROM_W { 12.0 } else { 8.0 };
         let (caption, rest) = area.inset(side).split_bottom(caption_h, 2.0);
         let pods = rest.below(rest.y + top);
 
@@ -193,6 +214,22 @@ impl<'a> Candidate<'a> {
 
     /// Rates a placement: names count most, then wires, chips and the size of the pills.
     fn quality(&self, placement: &Placement<'_>, chips: Chips, has_gutters: bool) -> f64 {
+        /// The rating of a placement that must lose to any other.
+        const UNUSABLE: f64 = 0.1;
+        /// The points for a folded grid, and the most that its visible and its named Pods each add.
+        const FOLDED: f64 = 4.0;
+        const FOLDED_PODS: f64 = 8.0;
+        /// The points for a grid in which every Pod has a pill, and what each pixel of their height
+        /// adds.
+        const NAMED: f64 = 20.0;
+        const PER_PILL_H: f64 = 0.6;
+        const WIRES: f64 = 30.0;
+        /// The points for a status and a knob. In a Service, those matter more than a chip.
+        const STATUS: f64 = 10.0;
+        const ENDPOINT_STATUS: f64 = 36.0;
+        /// A name that needs a wider pill than this may be shortened at no cost.
+        const NAMED_W_MAX: f64 = 200.0;
+
         let existing =
             self.grid.slots.iter().flatten().filter(|pod| pod.model != Model::DeletedPod);
         let count = existing.count() + self.grid.unsent.hidden as usize;
@@ -201,11 +238,13 @@ impl<'a> Candidate<'a> {
             return 1.0;
         }
 
-        let Some((_, pill)) = placement.pills.first().filter(|_| !placement.is_folded()) else {
+        let first = if placement.is_folded() { None } else { placement.pills.first() };
+        let Some((_, pill)) = first else {
             let share = |part: usize| part as f64 / count.max(1) as f64;
             let is_plain = chips.style == ChipStyle::None && !has_gutters;
-            let seen = 8.0 * share(named + placement.dots.len()) + 8.0 * share(named);
-            return if is_plain { 4.0 + seen } else { 0.1 };
+            let seen =
+                FOLDED_PODS * share(named + placement.dots.len()) + FOLDED_PODS * share(named);
+            return if is_plain { FOLDED + seen } else { UNUSABLE };
         };
 
         let details = match chips.style {
@@ -217,22 +256,22 @@ impl<'a> Candidate<'a> {
         };
         // A chip is never larger than its Pod.
         if pill.h + 2.0 < chips.style.chip_h() {
-            return 0.1;
+            return UNUSABLE;
         }
 
-        let widths = placement.pills.iter().map(|(pod, _)| pill_width(pod, pill.h.min(36.0)));
+        let widths =
+            placement.pills.iter().map(|(pod, _)| pill_width(pod, pill.h.min(STATUS_PILL_H)));
         let chips_w = if chips.below_h() > 0.0 { chips.width } else { 0.0 };
-        let needed_w = widths.fold(0.0, f64::max).min(200.0).max(chips_w);
+        let needed_w = widths.fold(0.0, f64::max).min(NAMED_W_MAX).max(chips_w);
         // Even one lost letter costs about as much as the chips.
         let whole = if pill.w >= needed_w { 1.0 } else { (pill.w / needed_w).clamp(0.05, 0.86) };
 
-        // From 36 pixels, a pill has a status and a knob. That matters more than a chip in a Service.
-        let status = match (pill.h >= 36.0, self.wants_gutters) {
+        let status = match (pill.h >= STATUS_PILL_H, self.wants_gutters) {
             (false, _) => 0.0,
-            (true, false) => 10.0,
-            (true, true) => 36.0,
+            (true, false) => STATUS,
+            (true, true) => ENDPOINT_STATUS,
         };
-        let wires = if has_gutters { 30.0 } else { 0.0 };
-        (20.0 + 0.6 * pill.h + status + details + wires) * whole.powi(4)
+        let wires = if has_gutters { WIRES } else { 0.0 };
+        (NAMED + PER_PILL_H * pill.h + status + details + wires) * whole.powi(4)
     }
 }

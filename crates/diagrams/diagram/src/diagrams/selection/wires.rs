@@ -1,5 +1,5 @@
-//! The wires from a Service or Deployment to its Pods. Each endpoint gets its own if there is space,
-//! and otherwise one arrow points at the region.
+//! The wires from a Service or Deployment to its Pods. Each endpoint gets its own if there is
+//! space, and otherwise one arrow points at the region.
 
 use protocol::model::service::Backend;
 use protocol::{Item, Kind, Model};
@@ -13,6 +13,14 @@ use crate::shapes::Look;
 
 /// The least distance between a wire and the corner of a box.
 const CORNER: f64 = 26.0;
+/// How far before the end of a wire its cross is.
+const CROSS_INSET: f64 = 10.0;
+/// The length that an arrowhead or a cross needs after a turn.
+const LAST_STRETCH: f64 = 26.0;
+/// A wire starts level with a row rather than make a smaller step.
+const STEP_MIN: f64 = 16.0;
+/// A wire leaves a card straight down only this far from its sides.
+const CARD_INSET: f64 = 8.0;
 
 /// The card that the wires start from.
 #[derive(Clone, Copy)]
@@ -38,12 +46,17 @@ pub fn draw(scene: &mut Scene, selected: &Selected<'_>, plan: &Plan<'_>, source:
 
     let routes: Option<Vec<Vec<Point>>> =
         pills.iter().map(|(_, pill)| source.to_pod(group, *pill)).collect();
-    if let Some(routes) = routes.filter(|_| !looks.is_empty() && !pills.is_empty()) {
+    if let Some(routes) = routes
+        && !looks.is_empty()
+        && !pills.is_empty()
+    {
         // Where wires overlap, the one that carries traffic is on top.
         for layer in [Look::Failed, Look::Normal, Look::Ready] {
             let wires =
                 pills.iter().zip(&routes).filter(|((pod, _), _)| look_of(pod) == Some(layer));
-            wires.for_each(|(_, route)| draw_wire(scene, route, layer));
+            for (_, route) in wires {
+                draw_wire(scene, route, layer);
+            }
         }
         for ((pod, _), route) in pills.iter().zip(&routes) {
             scene.route_only(from, &pod.key, route);
@@ -56,11 +69,8 @@ pub fn draw(scene: &mut Scene, selected: &Selected<'_>, plan: &Plan<'_>, source:
         _ => Some(Look::Active),
     };
     let is_idle = selected.selector.is_empty() && looks.is_empty();
-    draw_wire(
-        scene,
-        &entrance,
-        if is_idle { Look::Absent } else { overall.unwrap_or(Look::Failed) },
-    );
+    let look = if is_idle { Look::Absent } else { overall.unwrap_or(Look::Failed) };
+    draw_wire(scene, &entrance, look);
 
     let dots = group.placement.dots.iter().map(|(pod, _)| pod);
     for pod in pills.iter().map(|(pod, _)| pod).chain(dots) {
@@ -86,7 +96,7 @@ pub fn draw_wire(scene: &mut Scene, route: &[Point], look: Look) {
     };
 
     // The cross stays clear of the box that the wire leads to.
-    let back = |end: f64, before: f64| end - (end - before).clamp(-10.0, 10.0);
+    let back = |end: f64, before: f64| end - (end - before).clamp(-CROSS_INSET, CROSS_INSET);
     painter.wire(route, look);
     painter.failure((back(end.0, before.0), back(end.1, before.1)));
 }
@@ -101,8 +111,7 @@ impl Source {
                     return vec![(start, card.bottom()), (start, region.y)];
                 }
 
-                // The last part is long enough for an arrowhead or a cross.
-                let lane = (card.bottom() + 6.0).max(region.y - 26.0);
+                let lane = (card.bottom() + 6.0).max(region.y - LAST_STRETCH);
                 let x = region.center_x();
                 vec![(start, card.bottom()), (start, lane), (x, lane), (x, region.y)]
             }
@@ -116,8 +125,12 @@ impl Source {
 
     /// Returns the route to a pill, or `None` if it would have to cross other Pods.
     fn to_pod(self, group: &Group<'_>, pill: Area) -> Option<Vec<Point>> {
+        if group.placement.is_folded() {
+            return None;
+        }
+
         let pills = || group.placement.pills.iter().map(|(_, pill)| *pill);
-        let all = pills().reduce(Area::union).filter(|_| !group.placement.is_folded())?;
+        let all = pills().reduce(Area::union)?;
         let trunk = |pill: Area| pill.x - GUTTER + 1.0;
         let y = pill.center_y();
 
@@ -125,12 +138,14 @@ impl Source {
             Source::Above(card) => {
                 let is_single_row = all.h <= pill.h + 1.0;
                 let x = if is_single_row { pill.center_x() } else { trunk(pill) };
-                let is_under_card = (card.x + 8.0..card.right() - 8.0).contains(&x);
+                let is_under_card = (card.x + CARD_INSET..card.right() - CARD_INSET).contains(&x);
                 let start = if is_under_card { x } else { nearest(x, card.x, card.right()) };
                 let lane = (card.bottom() + group.area.y) / 2.0;
 
                 let mut route = vec![(start, card.bottom())];
-                route.extend([(start, lane), (x, lane)].into_iter().filter(|_| !is_under_card));
+                if !is_under_card {
+                    route.extend([(start, lane), (x, lane)]);
+                }
                 match (is_single_row, group.has_gutters) {
                     (true, _) => route.push((x, pill.y)),
                     (false, true) => route.extend([(x, y), (pill.x, y)]),
@@ -142,10 +157,11 @@ impl Source {
             Source::Left(card) => {
                 // The wires start level with the nearest row, so that none has a small step.
                 let middle = self.to_region(group.area)[0].1;
-                let level = pills().map(Area::center_y).find(|y| (y - middle).abs() < 16.0);
+                let level = pills().map(Area::center_y).find(|y| (y - middle).abs() < STEP_MIN);
                 let start = level.unwrap_or(middle);
 
                 let mut route = vec![(card.right(), start), (trunk(all), start)];
+                // The wires to later columns pass above the first one.
                 if pill.x > all.x + 1.0 {
                     let lane = (all.y - 9.0).max((group.area.y + all.y) / 2.0);
                     route.extend([(trunk(all), lane), (trunk(pill), lane)]);

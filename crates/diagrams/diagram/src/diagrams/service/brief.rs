@@ -13,7 +13,9 @@ use crate::diagrams::selection::{draw_wire, wire_look};
 use crate::diagrams::{TOP, namespace_caption};
 use crate::marks::glyph_of;
 use crate::scene::{Scene, Size};
-use crate::shapes::{Heading, Look, PANEL_RADIUS, PillStyle, pill_width, pod_status};
+use crate::shapes::{
+    Heading, Look, PANEL_RADIUS, PillStyle, STATUS_PILL_H, pill_width, pod_status,
+};
 use crate::style::{Ink, T12, T13, T15};
 use crate::text::width_of;
 
@@ -26,7 +28,7 @@ const PILL_W_MAX: f64 = 260.0;
 /// The space for the wires, between the card and the Pods.
 const WIRES_W: f64 = 92.0;
 const WIRES_W_MIN: f64 = 36.0;
-const ROW_H_MIN: f64 = 36.0;
+const ROW_H_MIN: f64 = STATUS_PILL_H;
 const ROW_H_MAX: f64 = 52.0;
 const ROW_GAP: f64 = 5.0;
 /// The height from which a pill has its larger name.
@@ -34,8 +36,8 @@ const LARGE_NAME_FROM_H: f64 = 48.0;
 /// Three replicas keep their rows while a rollout adds a fourth Pod.
 const USUAL_ROWS: usize = 4;
 
-/// Returns the scene, or `None` if the Service needs the full layout: it has many Pods or none, Pods
-/// that almost match, or endpoints that aren't Pods.
+/// Returns the scene, or `None` if the Service needs the full layout: it has many Pods or none,
+/// Pods that almost match, or endpoints that aren't Pods.
 pub fn layout(board: &Board, service: &Rc<Item>, size: Size) -> Option<Scene> {
     let top = TOP + namespace_caption::height(board);
     let area = Area { x: 0.0, y: top, w: size.w, h: size.h - top }.padded(MARGIN_X, MARGIN_Y);
@@ -144,10 +146,11 @@ fn draw_wires(
 fn route(card: Area, cell: Area) -> Vec<Point> {
     const CORNER: f64 = 28.0;
     const STEP_MIN: f64 = 8.0;
+    const BEND_GAP: f64 = 20.0;
 
     let y = cell.center_y();
     let start_y = y.clamp(card.y + CORNER, card.bottom() - CORNER);
-    let bend_x = card.right() + 20.0;
+    let bend_x = card.right() + BEND_GAP;
 
     if (start_y - y).abs() < STEP_MIN {
         return vec![(card.right(), y), (cell.x, y)];

@@ -17,6 +17,12 @@ use crate::style::{T12, T13, T15, T18, T20, TextStyle};
 use crate::text::width_of;
 
 const PADDING: f64 = 12.0;
+/// The range of the card's width in a wide pane.
+const W_MIN: f64 = 264.0;
+const W_MAX: f64 = 284.0;
+/// The width of the title apart from its text.
+const TITLE_FRAME_W: f64 = 74.0;
+const LARGE_TITLE_FROM_H: f64 = 62.0;
 /// The least heights of the title and of rows. They grow by up to `STRETCH_MAX` in a high pane.
 const TITLE_H: f64 = 46.0;
 const TEXT_H: f64 = 22.0;
@@ -28,6 +34,10 @@ const LABEL_GAP: f64 = 6.0;
 const PAIR_GAP: f64 = 16.0;
 const LABEL: TextStyle = T13.quiet();
 const PORTS_MAX: usize = 4;
+/// A selector keeps its label only if this share of its width then fits.
+const SELECTOR_SHARE_MIN: f64 = 0.9;
+/// How far beyond a row the pointer still counts as on its field.
+const HIT_MARGIN: f64 = 4.0;
 
 /// The contents of the card.
 pub struct Card<'a> {
@@ -42,6 +52,8 @@ struct Row<'a> {
     value: Value<'a>,
     /// The path of the field that has the value.
     path: String,
+    /// The path of the field that the label shows, if it does.
+    label_path: Option<String>,
 }
 
 enum Value<'a> {
@@ -63,7 +75,7 @@ impl<'a> Card<'a> {
     pub fn preferred_w(&self) -> f64 {
         let rows = self.rows(f64::MAX, 1);
         let widest = rows.iter().map(|row| row.width(row.labels.first())).fold(0.0, f64::max);
-        (widest + 2.0 * PADDING).clamp(264.0, 284.0)
+        (widest + 2.0 * PADDING).clamp(W_MIN, W_MAX)
     }
 
     /// Returns the height that the card takes of the available space, or more if it has to.
@@ -81,9 +93,9 @@ impl<'a> Card<'a> {
         let is_wrong = self.model.ports.iter().any(|port| port.is_wrong);
         let card = SubjectCard {
             item: self.item,
-            caption: first_fitting(&[&kind, &self.model.type_], title.w - 74.0, T13),
+            caption: first_fitting(&[&kind, &self.model.type_], title.w - TITLE_FRAME_W, T13),
             look: if is_wrong { Look::Failed } else { Look::Normal },
-            title: title.centered(title.w, if title.h >= 62.0 { 52.0 } else { 38.0 }),
+            title: title.centered(title.w, if title.h >= LARGE_TITLE_FROM_H { 52.0 } else { 38.0 }),
             delete: self.item.delete_handle(),
         };
 
@@ -124,7 +136,7 @@ impl<'a> Card<'a> {
         };
 
         let fitting =
-            (2..=PORTS_MAX).rev().map(with_ports).find(|it| least_h(it) <= space.h + 0.01);
+            (2..=PORTS_MAX).rev().map(with_ports).find(|lines| least_h(lines) <= space.h + 0.01);
         fitting.unwrap_or_else(|| with_ports(1))
     }
 
@@ -134,6 +146,7 @@ impl<'a> Card<'a> {
             labels: vec![label.into()],
             value,
             path: path.into(),
+            label_path: None,
         };
         if !model.has_endpoints {
             return vec![row(
@@ -153,16 +166,15 @@ impl<'a> Card<'a> {
             if model.type_ == "LoadBalancer" { "spec.type" } else { "spec.externalIPs" };
         let pending = (model.type_ == "LoadBalancer").then(|| "<pending>".to_owned());
         let external = first_and_count(&model.external_addresses).or(pending);
-        rows.extend(
-            external.map(|it| row(t!("service-label-external"), external_path, Value::Text(it))),
-        );
+        if let Some(text) = external {
+            rows.push(row(t!("service-label-external"), external_path, Value::Text(text)));
+        }
 
         let node_ports = model.ports.iter().filter(|port| port.node_port != 0);
         let node_ports: Vec<String> = node_ports.map(|port| port.node_port.to_string()).collect();
-        rows.extend(
-            first_and_count(&node_ports)
-                .map(|it| row("nodePort", "spec.ports[*].nodePort", Value::Text(it))),
-        );
+        if let Some(text) = first_and_count(&node_ports) {
+            rows.push(row("nodePort", "spec.ports[*].nodePort", Value::Text(text)));
+        }
 
         let selector = selector_chip(self.item, &model.selector, width);
         rows.push(row(t!("labels-label-selector"), "spec.selector", Value::Control(selector)));
@@ -197,7 +209,12 @@ impl<'a> Card<'a> {
             format!("port {number} →"),
             format!("{number} →"),
         ];
-        Row { labels, value: Value::Control(chip), path: format!("spec.ports[{index}].targetPort") }
+        Row {
+            labels,
+            value: Value::Control(chip),
+            path: format!("spec.ports[{index}].targetPort"),
+            label_path: Some(format!("spec.ports[{index}].port")),
+        }
     }
 }
 
@@ -241,25 +258,18 @@ impl Row<'_> {
     }
 
     fn draw(&self, painter: &mut Painter, area: Area) {
-        let at = (area.x, area.center_y());
+        let at = area.left_center();
         let labels: Vec<&str> = self.labels.iter().map(String::as_str).collect();
         let label = first_fitting(&labels, area.w - self.width(None), LABEL);
         let value_w = area.w - width_of(label, LABEL) - LABEL_GAP;
 
         let (text, styles): (&str, &[TextStyle]) = match &self.value {
-            Value::Address(text) => (
-                text,
-                &[
-                    T20.bold().mono().right(),
-                    T18.bold().mono().right(),
-                    T15.bold().mono().right(),
-                    T13.bold().mono().right(),
-                ],
-            ),
-            Value::Text(text) => (text, &[T13.mono().right(), T12.mono().right()]),
+            Value::Address(text) => (text, &[T20.bold(), T18.bold(), T15.bold(), T13.bold()]),
+            Value::Text(text) => (text, &[T13, T12]),
             Value::Control(control) => {
                 // A long selector takes its label's place. A port number always stays.
-                let has_label = self.labels.len() > 1 || control.width() * 0.9 <= value_w;
+                let has_label =
+                    self.labels.len() > 1 || control.width() * SELECTOR_SHARE_MIN <= value_w;
                 let control_w = control.width().min(if has_label { value_w } else { area.w });
                 if has_label {
                     painter.label(at, area.w, label, LABEL);
@@ -267,23 +277,19 @@ impl Row<'_> {
                 let (chip, before) =
                     area.centered(area.w, CONTROL_H).split_right(control_w, LABEL_GAP);
                 painter.shows(chip, &self.path);
-                if let Some(port) = self.path.strip_suffix(".targetPort") {
-                    painter.shows(before.moved(-4.0, 0.0), &format!("{port}.port"));
+                if let Some(path) = &self.label_path {
+                    painter.shows(before.moved(-HIT_MARGIN, 0.0), path);
                 }
                 return painter.control(chip, control);
             }
         };
 
-        let style = styles.iter().find(|style| width_of(text, **style) <= value_w);
+        let fitting = styles.iter().find(|style| width_of(text, style.mono()) <= value_w);
+        let style = fitting.copied().unwrap_or(T12).mono().right();
         painter.label(at, area.w, label, LABEL);
-        painter.shows(area.inset(-4.0), &self.path);
+        painter.shows(area.inset(-HIT_MARGIN), &self.path);
         if !text.is_empty() {
-            painter.name(
-                (area.right(), at.1),
-                value_w,
-                text,
-                style.copied().unwrap_or(T12.mono().right()),
-            );
+            painter.name((area.right(), at.1), value_w, text, style);
         }
     }
 }

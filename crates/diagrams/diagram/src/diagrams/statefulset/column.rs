@@ -6,12 +6,12 @@ use i18n::t;
 use protocol::model::statefulset::{Kept, StatefulSet};
 use protocol::{Item, Kind, Model, StatusIcon};
 
-use super::{Ordinal, REPLACED_WEIGHT};
+use super::{CLAIM_PITCH, Ordinal, REPLACED_WEIGHT};
 use crate::area::Area;
 use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::scene::Scene;
-use crate::shapes::{Heading, Look, PANEL_RADIUS, PillStyle, pill_width};
+use crate::shapes::{Heading, Look, PANEL_RADIUS, PillStyle, STATUS_PILL_H, pill_width};
 use crate::style::{Ink, T12, T13, T14};
 use crate::text::width_of;
 
@@ -21,7 +21,23 @@ const DELETED_W_MIN: f64 = 110.0;
 /// Limits the width of a claim, unless its name needs more.
 const CLAIM_W_MAX: f64 = 230.0;
 const CLAIM_FRAME_W: f64 = 60.0;
+const CLAIM_W_MIN: f64 = 104.0;
 const VOLUME_W_MAX: f64 = 170.0;
+const VOLUME_W_MIN: f64 = 90.0;
+/// A PV's width, as a share of its PVC's.
+const VOLUME_W_SHARE: f64 = 0.84;
+/// The gap between the PVCs in a list.
+const LIST_GAP: f64 = 4.0;
+/// From this width and height, a column has more padding.
+const ROOMY_FROM: f64 = 170.0;
+/// From this width, a column has a higher Pod, and a PVC has more padding.
+const WIDE_FROM_W: f64 = 150.0;
+const NARROW_BELOW_W: f64 = 110.0;
+const HOSTNAME_H: f64 = 64.0;
+/// The heights of a heading with a larger and a smaller name, and the width of its icon.
+const LARGE_HEADING_H: f64 = 40.0;
+const HEADING_H: f64 = 36.0;
+const HEADING_ICON_W: f64 = 38.0;
 
 /// What a column shows below its Pod.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,10 +75,10 @@ impl Column<'_> {
         // A widened column keeps the sizes of its neighbors.
         let usual_w =
             area.w / if is_replaced && self.shows_replaced { REPLACED_WEIGHT } else { 1.0 };
-        let padding = if usual_w >= 170.0 && area.h >= 170.0 { 10.0 } else { 5.0 };
-        let pod_h_max = if usual_w >= 150.0 { 64.0 } else { 46.0 };
+        let padding = if usual_w >= ROOMY_FROM && area.h >= ROOMY_FROM { 10.0 } else { 5.0 };
+        let pod_h_max = if usual_w >= WIDE_FROM_W { 64.0 } else { 46.0 };
         // In the narrowest columns, a Pod's status needs nearly the whole width.
-        let side_padding = if usual_w >= 110.0 { padding } else { 2.0 };
+        let side_padding = if usual_w >= NARROW_BELOW_W { padding } else { 2.0 };
         let rows = self.rows(area.padded(side_padding, padding), pod_h_max);
         let (deleted, pill) = self.place_pods(rows.pod);
 
@@ -79,15 +95,25 @@ impl Column<'_> {
 
     fn rows(&self, inner: Area, pod_h_max: f64) -> Rows {
         if self.detail == Detail::Claims {
-            let claims_h = 28.0 * f64::from(self.model.templates);
+            let claims_h = CLAIM_PITCH * f64::from(self.model.templates);
             let pod_h = (inner.h - claims_h).min(pod_h_max);
-            let (pod, claims) = inner.centered(inner.w, pod_h + claims_h).split_top(pod_h, 4.0);
+            let (pod, claims) =
+                inner.centered(inner.w, pod_h + claims_h).split_top(pod_h, LIST_GAP);
             return Rows { pod, claims, volumes: claims };
         }
 
-        let pod_h = (inner.h * 0.255).clamp(36.0, pod_h_max);
-        let claim_h = (inner.h * 0.215).clamp(24.0, pod_h_max);
-        let volume_h = (inner.h * 0.34).min(inner.h - pod_h - claim_h - 12.0).min(120.0);
+        // The shares of the height, and the least that the two wires get together.
+        const POD_SHARE: f64 = 0.255;
+        const CLAIM_SHARE: f64 = 0.215;
+        const VOLUME_SHARE: f64 = 0.34;
+        const WIRES_H_MIN: f64 = 12.0;
+        const CLAIM_H_MIN: f64 = 24.0;
+        const VOLUME_H_MAX: f64 = 120.0;
+
+        let pod_h = (inner.h * POD_SHARE).clamp(STATUS_PILL_H, pod_h_max);
+        let claim_h = (inner.h * CLAIM_SHARE).clamp(CLAIM_H_MIN, pod_h_max);
+        let volume_h =
+            (inner.h * VOLUME_SHARE).min(inner.h - pod_h - claim_h - WIRES_H_MIN).min(VOLUME_H_MAX);
         let wires_h = inner.h - pod_h - claim_h - volume_h;
 
         let (pod, rest) = inner.split_top(pod_h, wires_h * 0.6);
@@ -97,18 +123,25 @@ impl Column<'_> {
 
     /// Returns the areas of the deleted Pod, if it's shown beside its replacement, and of the Pod.
     fn place_pods(&self, row: Area) -> (Option<Area>, Area) {
+        const ARROW_SHARE: f64 = 0.11;
+        const ARROW_W_MIN: f64 = 24.0;
+        const ARROW_W_MAX: f64 = 52.0;
+        const DELETED_SHARE_MIN: f64 = 0.4;
+        const KNOB_W: f64 = 28.0;
+        const KNOB_FROM_W: f64 = 132.0;
+
         if !self.shows_replaced || self.ordinal.kept.is_none() {
             return (None, row.centered(PILL_W_MAX, row.h));
         }
 
-        let arrow_w = (row.w * 0.11).clamp(24.0, 52.0);
+        let arrow_w = (row.w * ARROW_SHARE).clamp(ARROW_W_MIN, ARROW_W_MAX);
         let pair = row.centered(2.0 * PILL_W_MAX + arrow_w, row.h);
         let pods_w = pair.w - arrow_w;
 
         // The deleted Pod shrinks to its mark before its replacement loses its knob.
-        let named_w = self.ordinal.deleted_pod.map_or(0.0, |pod| pill_width(pod, row.h) - 28.0);
-        let deleted_w = named_w.max(DELETED_W_MIN).max(pods_w * 0.4);
-        let has_space = pods_w - deleted_w >= (named_w + 28.0).max(132.0);
+        let named_w = self.ordinal.deleted_pod.map_or(0.0, |pod| pill_width(pod, row.h) - KNOB_W);
+        let deleted_w = named_w.max(DELETED_W_MIN).max(pods_w * DELETED_SHARE_MIN);
+        let has_space = pods_w - deleted_w >= (named_w + KNOB_W).max(KNOB_FROM_W);
         let (deleted, pill) = pair.split_left(if has_space { deleted_w } else { row.h }, arrow_w);
         (Some(deleted), pill)
     }
@@ -116,15 +149,18 @@ impl Column<'_> {
     fn draw_pods(&self, scene: &mut Scene, pill: Area, deleted: Option<Area>) {
         let ordinal = self.ordinal;
         if let Some((pod, area)) = ordinal.deleted_pod.zip(deleted) {
-            match area.w > area.h {
-                true => scene.pod(pod, area, PillStyle::default()),
-                false => scene.pod_mark(pod, area),
+            if area.w > area.h {
+                scene.pod(pod, area, PillStyle::default())
+            } else {
+                scene.pod_mark(pod, area)
             }
             let y = area.center_y();
             scene.painter().bold_arrow((area.right() + 7.0, y), (pill.x - 3.0, y), Look::Active);
         }
 
-        let captions = match ordinal.pod.or(ordinal.deleted_pod.filter(|_| deleted.is_none())) {
+        // Without a place of its own, a deleted Pod is drawn until its replacement exists.
+        let pod = if deleted.is_some() { ordinal.pod } else { ordinal.pod.or(ordinal.deleted_pod) };
+        let captions = match pod {
             Some(pod) => return scene.pod(pod, pill, PillStyle::default()),
             None if ordinal.is_desired => self.waiting_captions(),
             None => vec![t!("statefulset-label-removed", name = self.pod_name())],
@@ -178,16 +214,18 @@ impl Column<'_> {
             return;
         }
         let name = format!("{}{}", self.pod_name(), self.model.domain);
-        let caption = match self.model.domain.is_empty() {
-            true => t!("statefulset-label-hostname"),
-            false => t!("statefulset-label-dns-name"),
+        let caption = if self.model.domain.is_empty() {
+            t!("statefulset-label-hostname")
+        } else {
+            t!("statefulset-label-dns-name")
         };
 
-        let area = Area { x: pill.x, w: pill.w, ..below }.centered(pill.w, 64.0);
-        let (painter, x) = (scene.painter(), area.center_x());
+        let area = Area { x: pill.x, w: pill.w, ..below }.centered(pill.w, HOSTNAME_H);
+        let painter = scene.painter();
+        let x = area.center_x();
         painter.wire(&[(x, pill.bottom()), (x, area.y)], self.wire_look());
-        painter
-            .inner_box(area, if self.ordinal.pod.is_some() { Look::Normal } else { Look::Absent });
+        let look = if self.ordinal.pod.is_some() { Look::Normal } else { Look::Absent };
+        painter.inner_box(area, look);
         painter.shows_of(area, &self.set.key, "spec.serviceName");
         let text = area.inset(6.0).centered(area.w, 44.0);
         painter.stacked_heading(text, Heading { glyph: "", caption, name: &name });
@@ -195,7 +233,7 @@ impl Column<'_> {
 
     fn draw_claim_list(&self, scene: &mut Scene, pill: Area, area: Area) {
         let list = Area { x: pill.x, w: pill.w, ..area };
-        let rows = list.rows(&vec![1.0; self.model.templates as usize], 4.0);
+        let rows = list.rows(&vec![1.0; self.model.templates as usize], LIST_GAP);
         for (claim, row) in self.ordinal.claims.iter().zip(rows) {
             self.draw_claim(scene, claim, row);
         }
@@ -205,7 +243,7 @@ impl Column<'_> {
         let templates = self.model.templates as usize;
         let pods = deleted.map_or(pill, |deleted| deleted.union(pill));
         let all_w = match deleted {
-            Some(_) if templates == 1 => (pods.w * 0.5).clamp(104.0, CLAIM_W_MAX),
+            Some(_) if templates == 1 => (pods.w * 0.5).clamp(CLAIM_W_MIN, CLAIM_W_MAX),
             _ => {
                 let claims = self.ordinal.claims.iter();
                 let widths = claims.map(|claim| width_of(&claim.label, T13.bold()) + CLAIM_FRAME_W);
@@ -218,23 +256,22 @@ impl Column<'_> {
             let Some(claim) = self.ordinal.claims.get(position) else {
                 let painter = scene.painter();
                 painter.panel(*area, Look::Absent);
-                let center = (area.center_x(), area.center_y());
-                painter.label_if_fits(
-                    center,
-                    area.w,
-                    t!("statefulset-label-no-claim"),
-                    T12.quiet().centered(),
-                );
+                let center = area.center();
+                let text = t!("statefulset-label-no-claim");
+                painter.label_if_fits(center, area.w, text, T12.quiet().centered());
                 continue;
             };
 
             scene.painter().wire(&route(pill, *area), self.wire_look());
-            if let Some(deleted) = deleted.filter(|_| self.storage_look() == Look::Active) {
+            if let Some(deleted) = deleted
+                && self.storage_look() == Look::Active
+            {
                 scene.painter().wire(&route(deleted, *area), Look::Absent);
             }
 
             let below = Area { x: area.x, w: area.w, ..rows.volumes };
-            let volume = below.centered((area.w * 0.84).clamp(90.0, VOLUME_W_MAX), below.h);
+            let volume = below
+                .centered((area.w * VOLUME_W_SHARE).clamp(VOLUME_W_MIN, VOLUME_W_MAX), below.h);
             self.draw_volume(scene, claim, *area, volume);
             self.draw_claim(scene, claim, *area);
 
@@ -252,9 +289,14 @@ impl Column<'_> {
             Some(Kept::Volumes) => t!("statefulset-label-same-volume"),
             _ => return,
         };
+
         // These widths break the text into two even lines.
-        let (w, size) = if area.w >= 92.0 { (92.0, T14) } else { (area.w.min(78.0), T12) };
-        if area.w >= 66.0 && area.h >= 50.0 {
+        const LARGE_W: f64 = 92.0;
+        const SMALL_W: f64 = 78.0;
+        const W_MIN: f64 = 66.0;
+        const H_MIN: f64 = 50.0;
+        let (w, size) = if area.w >= LARGE_W { (LARGE_W, T14) } else { (area.w.min(SMALL_W), T12) };
+        if area.w >= W_MIN && area.h >= H_MIN {
             scene.painter().paragraph(Area { w, ..area }, text, size.bold().ink(Ink::Accent));
         }
     }
@@ -270,15 +312,15 @@ impl Column<'_> {
             painter.panel(area, look);
             painter.shows_of(area, &self.set.key, "spec.volumeClaimTemplates");
 
-            let text = area.inset(if area.w >= 150.0 { 12.0 } else { 5.0 });
-            let text =
-                text.padded(0.0, 1.0).centered(text.w, if area.h >= 56.0 { 40.0 } else { 36.0 });
-            let caption = match is_retained {
-                true => t!("statefulset-label-retained"),
-                false if width_of("PersistentVolumeClaim", T12) <= text.w - 38.0 => {
-                    "PersistentVolumeClaim"
-                }
-                false => "PVC",
+            let text = area.inset(if area.w >= WIDE_FROM_W { 12.0 } else { 5.0 });
+            let heading_h = if area.h >= 56.0 { LARGE_HEADING_H } else { HEADING_H };
+            let text = text.padded(0.0, 1.0).centered(text.w, heading_h);
+            let caption = if is_retained {
+                t!("statefulset-label-retained")
+            } else if width_of("PersistentVolumeClaim", T12) <= text.w - HEADING_ICON_W {
+                "PersistentVolumeClaim"
+            } else {
+                "PVC"
             };
 
             let heading = Heading { glyph: "k-claim", caption, name: &claim.label };
@@ -308,12 +350,15 @@ impl Column<'_> {
         scene.painter().wire(&wire, self.storage_look());
         scene.object(volume, area, PANEL_RADIUS, &mut |painter, area| {
             let side = painter.cylinder(area, self.storage_look()).inset(4.0);
-            let caption = match side.h >= 36.0 {
-                true if width_of("PersistentVolume", T12) <= side.w => "PersistentVolume",
-                true => "PV",
-                false => "",
+            let caption = if side.h < HEADING_H {
+                ""
+            } else if width_of("PersistentVolume", T12) <= side.w {
+                "PersistentVolume"
+            } else {
+                "PV"
             };
-            let text = side.centered(side.w, if side.h >= 64.0 { 40.0 } else { 36.0 });
+            let text =
+                side.centered(side.w, if side.h >= 64.0 { LARGE_HEADING_H } else { HEADING_H });
             painter.stacked_heading(text, Heading { glyph: "", caption, name: &volume.label });
         });
     }
@@ -322,7 +367,9 @@ impl Column<'_> {
 /// Returns the wire from a Pod to a PVC: straight down if possible, or else into the PVC's side.
 fn route(pill: Area, claim: Area) -> Vec<(f64, f64)> {
     const CORNER: f64 = 14.0;
-    let (x, top, y) = (pill.center_x(), pill.bottom(), claim.center_y());
+    let x = pill.center_x();
+    let top = pill.bottom();
+    let y = claim.center_y();
 
     if x > claim.right() + CORNER {
         return vec![(x, top), (x, y), (claim.right(), y)];

@@ -12,7 +12,9 @@ use crate::diagrams::area::model;
 use crate::diagrams::containers::CHEVRON_W;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{CONTROL_H, Control, Heading, KNOB_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS};
+use crate::shapes::{
+    CONTROL_H, Control, Heading, INNER_RADIUS, KNOB_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS,
+};
 use crate::style::{Ink, T12, T13, T14, T15, T20, T24};
 use crate::text::{fitting_style, width_of};
 
@@ -22,6 +24,11 @@ const LINE_H: f64 = 19.0;
 const HEADING_H_MIN: f64 = 40.0;
 const HEADING_H_NAME: f64 = 56.0;
 const HEADING_H_MAX: f64 = 104.0;
+/// A heading with an icon that is lower than this has its text level with the Delete knob.
+const BESIDE_KNOB_BELOW_H: f64 = HEADING_H_NAME + 20.0;
+/// The distance of that knob's center from the right edge, and the width that text leaves to it.
+const KNOB_INSET: f64 = 19.0;
+const KNOB_W: f64 = 2.0 * KNOB_RADIUS + 4.0;
 /// The length of a name that stays clear of the knob in any card.
 const SHORT_NAME_MAX: usize = 16;
 /// The height of a line that says what was lost.
@@ -29,6 +36,13 @@ const LOSS_H: f64 = 32.0;
 const FILE_H_MIN: f64 = 24.0;
 const FILE_H_MAX: f64 = 40.0;
 const FILE_GAP: f64 = 6.0;
+/// The share of a disk's height that its base takes, and its limits.
+const BASE_SHARE: f64 = 0.22;
+const BASE_H_MIN: f64 = 28.0;
+const BASE_H_MAX: f64 = 50.0;
+/// The share of the height that the disk on another node takes.
+const LEFT_BEHIND_SHARE: f64 = 0.38;
+const FILE_ICON_FROM_W: f64 = 110.0;
 
 /// The contents of a claim or a volume, from top to bottom.
 struct Contents<'a> {
@@ -51,11 +65,18 @@ struct Contents<'a> {
 impl Contents<'_> {
     /// Draws the text, and returns the space for the control.
     fn draw(&self, painter: &mut Painter, area: Area) -> Area {
+        /// The spare height that the heading gets before there is a purpose, and before there are
+        /// gaps.
+        const SPARE_BEFORE_PURPOSE: f64 = 36.0;
+        const SPARE_BEFORE_GAPS: f64 = 50.0;
+        const GAP_MAX: f64 = 10.0;
+
         let spare_h = area.h - self.control_h - HEADING_H_MIN;
         let has_details = spare_h >= LINE_H;
-        let has_purpose = !self.purpose.is_empty() && spare_h >= 2.0 * LINE_H + 36.0;
+        let has_purpose =
+            !self.purpose.is_empty() && spare_h >= 2.0 * LINE_H + SPARE_BEFORE_PURPOSE;
         let lines_h = (f64::from(has_details) + f64::from(has_purpose)) * LINE_H;
-        let gap = ((spare_h - lines_h - 50.0) / 3.0).clamp(0.0, 10.0);
+        let gap = ((spare_h - lines_h - SPARE_BEFORE_GAPS) / 3.0).clamp(0.0, GAP_MAX);
 
         let heading_h = if self.glyph.is_empty() { HEADING_H_NAME } else { HEADING_H_MAX };
         let all = area.centered(area.w, heading_h + lines_h + self.control_h + 2.0 * gap);
@@ -65,12 +86,8 @@ impl Contents<'_> {
 
         let x = area.center_x();
         if has_purpose {
-            painter.label_if_fits(
-                (x, lines.y + LINE_H / 2.0),
-                area.w,
-                self.purpose,
-                T13.quiet().centered(),
-            );
+            let at = (x, lines.y + LINE_H / 2.0);
+            painter.label_if_fits(at, area.w, self.purpose, T13.quiet().centered());
         }
         if has_details {
             for path in self.detail_paths {
@@ -78,21 +95,23 @@ impl Contents<'_> {
             }
             let style = T12.centered().ink(self.look.ink());
             let at = (x, lines.bottom() - LINE_H / 2.0);
-            let mut texts =
-                (1..=self.details.len()).rev().map(|count| self.details[..count].join(" · "));
-            let _ = texts.any(|text| painter.label_if_fits(at, area.w, &text, style));
+            for count in (1..=self.details.len()).rev() {
+                if painter.label_if_fits(at, area.w, &self.details[..count].join(" · "), style) {
+                    break;
+                }
+            }
         }
         control
     }
 
-    /// Returns the part of the heading's area that leaves space for a chevron after the name, or for the
-    /// knob if the heading is so low that the name is level with it.
+    /// Returns the part of the heading's area that leaves space for a chevron after the name, or
+    /// for the knob if the heading is so low that the name is level with it.
     fn name_space(&self, area: Area) -> Area {
         if !self.glyph.is_empty()
-            && area.h < HEADING_H_NAME + 20.0
+            && area.h < BESIDE_KNOB_BELOW_H
             && self.name.len() > SHORT_NAME_MAX
         {
-            return area.inset(2.0 * KNOB_RADIUS + 4.0);
+            return area.inset(KNOB_W);
         }
 
         let needs_margin =
@@ -103,8 +122,8 @@ impl Contents<'_> {
     /// Returns the heading, with the kind abbreviated if it's too wide or would touch the knob.
     fn heading(&self, area: Area) -> Heading<'_> {
         let [kind, abbreviation] = self.kinds;
-        let is_beside_knob = !self.glyph.is_empty() && area.h < HEADING_H_NAME + 20.0;
-        let knobs_w = if is_beside_knob { 4.0 * KNOB_RADIUS + 8.0 } else { 0.0 };
+        let is_beside_knob = !self.glyph.is_empty() && area.h < BESIDE_KNOB_BELOW_H;
+        let knobs_w = if is_beside_knob { 2.0 * KNOB_W } else { 0.0 };
         let fits = width_of(kind, T13) + knobs_w <= self.name_space(area).w;
         Heading {
             glyph: self.glyph,
@@ -158,11 +177,8 @@ pub fn draw_claim(
     scene.object(claim, area, PANEL_RADIUS, &mut |painter, local| {
         let is_leaving = !exists || claim.state.mark == StatusIcon::Terminating;
         painter.panel(local, if is_leaving { Look::Absent } else { contents.look });
-        painter.knob(
-            (local.right() - 19.0, 19.0),
-            KNOB_RADIUS - 1.0,
-            claim.delete_handle().as_ref(),
-        );
+        let knob = (local.right() - KNOB_INSET, KNOB_INSET);
+        painter.knob(knob, KNOB_RADIUS - 1.0, claim.delete_handle().as_ref());
 
         let control = contents.draw(painter, local.padded(4.0, PADDING));
         if exists {
@@ -241,19 +257,18 @@ pub fn draw_volume(
         let row =
             control.centered(retain.width() + if is_inline { label_w } else { 0.0 }, control.h);
         let (switch, _) = row.split_right(retain.width(), 0.0);
-        match is_inline {
-            true => painter.label((row.x, row.center_y()), label_w, "Retain", T13.bold()),
-            false => {
-                painter.label((row.center_x(), row.y + 7.0), row.w, "Retain", T12.bold().centered())
-            }
+        if is_inline {
+            painter.label(row.left_center(), label_w, "Retain", T13.bold())
+        } else {
+            painter.label((row.center_x(), row.y + 7.0), row.w, "Retain", T12.bold().centered())
         }
         let (switch, _) = switch.split_bottom(CONTROL_H, 0.0);
         painter.control(switch, &retain);
         painter.shows(switch, "spec.persistentVolumeReclaimPolicy");
 
         // Deleting a volume that is bound would only leave it Terminating.
-        let delete = volume.delete_handle().filter(|_| claim.is_none());
-        painter.knob((local.right() - 19.0, 17.0), KNOB_RADIUS - 1.0, delete.as_ref());
+        let delete = if claim.is_none() { volume.delete_handle() } else { None };
+        painter.knob((local.right() - KNOB_INSET, 17.0), KNOB_RADIUS - 1.0, delete.as_ref());
     });
     if chain.claim.is_none() {
         scene.offer_choices(board, volume, name);
@@ -288,27 +303,25 @@ pub fn draw_lost_disk(painter: &mut Painter, area: Area) {
 /// Draws a line in the failure color, as large as it fits.
 fn draw_loss(painter: &mut Painter, area: Area, text: &str) {
     let size = fitting_style(text, area.w, &[T24.bold(), T20.bold(), T15.bold(), T12.bold()]);
-    let at = (area.center_x(), area.center_y());
+    let at = area.center();
     painter.label(at, area.w, text, size.centered().ink(Ink::Failed));
 }
 
 /// Draws a title, and below it an explanation if that fits.
 fn draw_note(painter: &mut Painter, area: Area, title: &str, detail: &str, look: Look) {
     const PITCH: f64 = 17.0;
+    const TITLE_H: f64 = 24.0;
+
     let area = area.inset((area.w * 0.08).min(14.0));
     let lines = crate::text::lines(detail, area.w, T12, usize::MAX);
     let is_whole = !detail.is_empty() && lines.iter().all(|line| !line.contains('…'));
     let detail_h = lines.len() as f64 * PITCH;
-    let detail_h = if is_whole && detail_h + 24.0 <= area.h { detail_h } else { 0.0 };
+    let detail_h = if is_whole && detail_h + TITLE_H <= area.h { detail_h } else { 0.0 };
 
-    let (top, below) = area.centered(area.w, 24.0 + detail_h).split_top(24.0, 0.0);
-    let style = fitting_style(
-        title,
-        area.w,
-        &[T15.bold().centered(), T13.bold().centered(), T12.bold().centered()],
-    )
-    .ink(look.ink());
-    painter.label((top.center_x(), top.center_y()), area.w, title, style);
+    let (top, below) = area.centered(area.w, TITLE_H + detail_h).split_top(TITLE_H, 0.0);
+    let size = fitting_style(title, area.w, &[T15.bold(), T13.bold(), T12.bold()]);
+    let style = size.centered().ink(look.ink());
+    painter.label(top.center(), area.w, title, style);
     if detail_h > 0.0 {
         painter.paragraph(below, detail, T12.quiet());
     }
@@ -344,25 +357,14 @@ pub fn draw_disk(
         None => area,
     };
     scene.object(disk, area, REGION_RADIUS, &mut |painter, local| {
-        let base_h = (local.h * 0.22).clamp(28.0, 50.0);
+        let base_h = (local.h * BASE_SHARE).clamp(BASE_H_MIN, BASE_H_MAX);
         painter.region_with_base(local, base_h, Look::Normal);
         let (base, above) = local.split_bottom(base_h, 0.0);
-        let style = if base_h >= 40.0 { T20.bold() } else { T15.bold() };
-        painter.name((14.0, base.center_y()), base.w - 20.0, &disk.label, style);
-        if base.w >= width_of(&disk.label, style) + 80.0 {
-            for slit in 0..4 {
-                let x = base.right() - 16.0 - f64::from(slit) * 11.0;
-                painter.wire(
-                    &[(x, base.y + base_h * 0.32), (x, base.y + base_h * 0.68)],
-                    Look::Normal,
-                );
-            }
-        }
+        draw_disk_base(painter, base, base_h, &disk.label);
 
-        let space = above.padded(
-            if local.w < 150.0 { 6.0 } else { 13.0 },
-            if local.h < 170.0 { 7.0 } else { 13.0 },
-        );
+        let padding_x = if local.w < 150.0 { 6.0 } else { 13.0 };
+        let padding_y = if local.h < 170.0 { 7.0 } else { 13.0 };
+        let space = above.padded(padding_x, padding_y);
         match chain.files.as_deref() {
             None => painter.paragraph(space, t!("storage-label-files-unknown"), T12.quiet()),
             Some([]) => painter.paragraph(space, t!("storage-label-no-files"), T13.quiet()),
@@ -371,23 +373,45 @@ pub fn draw_disk(
     });
 }
 
+/// Draws a disk's name on its base, and the slits of its case if there is space.
+fn draw_disk_base(painter: &mut Painter, base: Area, base_h: f64, name: &str) {
+    const LARGE_FROM_H: f64 = 40.0;
+    const SLITS: u8 = 4;
+    const SLIT_PITCH: f64 = 11.0;
+    /// The width that the slits need beside the name, with all margins.
+    const SLITS_W: f64 = 80.0;
+
+    let style = if base_h >= LARGE_FROM_H { T20.bold() } else { T15.bold() };
+    painter.name((14.0, base.center_y()), base.w - 20.0, name, style);
+    if base.w < width_of(name, style) + SLITS_W {
+        return;
+    }
+
+    let top = base.y + base_h * 0.32;
+    let bottom = base.y + base_h * 0.68;
+    for slit in 0..SLITS {
+        let x = base.right() - 16.0 - f64::from(slit) * SLIT_PITCH;
+        painter.wire(&[(x, top), (x, bottom)], Look::Normal);
+    }
+}
+
 /// Draws another node's disk with the files that stayed there, and returns the area above it.
 fn draw_left_behind(painter: &mut Painter, left: &LeftBehind, area: Area) -> Area {
     // The volume's arrow ends halfway down, and must reach the Pod's disk.
-    let (disk, above) = area.split_bottom(area.h * 0.38, 6.0);
+    let (disk, above) = area.split_bottom(area.h * LEFT_BEHIND_SHARE, 6.0);
     painter.region(disk, Look::Failed);
 
     let (title, space) = disk.padded(6.0, 4.0).split_top(LINE_H, 0.0);
     let text = t!("storage-label-left-on", node = left.node);
     let style =
         fitting_style(&text, title.w, &[T14.bold(), T12.bold()]).centered().ink(Ink::Failed);
-    painter.name((title.center_x(), title.center_y()), title.w, &text, style);
+    painter.name(title.center(), title.w, &text, style);
 
     if space.h >= FILE_H_MIN + LINE_H {
         draw_files(painter, space, &left.files, left.file_count as usize, "");
     } else {
         let count = t!("storage-label-files", count = left.file_count);
-        painter.label((space.center_x(), space.center_y()), space.w, &count, T12.centered());
+        painter.label(space.center(), space.w, &count, T12.centered());
     }
     above
 }
@@ -397,17 +421,9 @@ fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usiz
     let has_note = !note.is_empty() && area.h >= FILE_H_MIN + 2.0 * LINE_H;
     let (note_area, area) = area.split_bottom(if has_note { LINE_H } else { 0.0 }, 0.0);
     if has_note {
-        let style = fitting_style(
-            note,
-            area.w,
-            &[T14.bold().centered().ink(Ink::Ready), T12.bold().centered().ink(Ink::Ready)],
-        );
-        painter.label_if_fits(
-            (area.center_x(), note_area.center_y() + 4.0),
-            area.w + 8.0,
-            note,
-            style,
-        );
+        let size = fitting_style(note, area.w, &[T14.bold(), T12.bold()]);
+        let at = (area.center_x(), note_area.center_y() + 4.0);
+        painter.label_if_fits(at, area.w + 8.0, note, size.centered().ink(Ink::Ready));
     }
 
     let capacity = |h: f64| count_fitting(h, FILE_H_MIN, FILE_GAP).min(files.len());
@@ -421,13 +437,14 @@ fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usiz
     for file in &shown {
         let row;
         (row, rest) = rest.split_top(file_h, FILE_GAP);
-        match file.has_outlived_pod {
-            true => painter.inner_box(row, Look::Ready),
-            false => painter.rounded(row, 9.0, "shape-panel"),
+        if file.has_outlived_pod {
+            painter.inner_box(row, Look::Ready)
+        } else {
+            painter.rounded(row, INNER_RADIUS, "shape-panel")
         }
 
         let mut text = row.inset(7.0);
-        if text.w >= 110.0 {
+        if text.w >= FILE_ICON_FROM_W {
             painter.icon((text.x + 9.0, row.center_y()), 17.0, "k-file");
             (_, text) = text.split_left(18.0, 6.0);
         }

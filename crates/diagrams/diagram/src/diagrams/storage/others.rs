@@ -24,6 +24,13 @@ pub const ROW_H: f64 = 28.0;
 
 const GAP: f64 = 6.0;
 const CHIP_W_MAX: f64 = 260.0;
+/// The width of a chip apart from its name and its status.
+const CHIP_FRAME_W: f64 = 44.0;
+const CHIP_RADIUS: f64 = 8.0;
+const ICON: f64 = 16.0;
+/// The most of a chip's text width that its status takes from the name.
+const STATUS_SHARE_MAX: f64 = 0.7;
+const BUTTON_H: f64 = 24.0;
 const NAME: TextStyle = T12.bold();
 /// The kinds in the row, with their names in the API.
 const KINDS: [(Kind, &str); 3] = [
@@ -80,7 +87,9 @@ impl<'a> Others<'a> {
         for item in self.items.iter().filter(|item| by_need.contains(item)) {
             let chip;
             (chip, rest) = rest.split_left(chip_w(item), GAP);
-            scene.object(item, chip, 8.0, &mut |painter, local| draw_chip(painter, local, item));
+            scene.object(item, chip, CHIP_RADIUS, &mut |painter, local| {
+                draw_chip(painter, local, item)
+            });
         }
         self.draw_counts(scene, rest);
     }
@@ -104,14 +113,15 @@ impl<'a> Others<'a> {
         for (label, count) in self.labeled_counts() {
             let w = more_w(count) * (1.0 - excess / buttons_w);
             scene.painter().label((x + 4.0, area.center_y()), label_w(label), label, T12.quiet());
-            let button = Area { x: x + label_w(label), w, ..area.centered(area.w, 24.0) };
+            let button = Area { x: x + label_w(label), w, ..area.centered(area.w, BUTTON_H) };
             scene.count_context(button, count.clone());
             x = button.right() + GAP;
         }
     }
 }
 
-/// Rates how much an object needs a chip. A claim without a status is the outline of a lesson's goal.
+/// Rates how much an object needs a chip. A claim without a status is the outline of a lesson's
+/// goal.
 fn need(item: &Item) -> u8 {
     let is_goal = item.kind == Kind::Claim && item.state.mark == StatusIcon::Plain;
     if is_goal { u8::MAX } else { severity(item) }
@@ -127,18 +137,19 @@ fn caption(item: &Item) -> &str {
 }
 
 fn chip_w(item: &Item) -> f64 {
-    (44.0 + width_of(&item.label, NAME) + width_of(caption(item), T12)).min(CHIP_W_MAX)
+    (CHIP_FRAME_W + width_of(&item.label, NAME) + width_of(caption(item), T12)).min(CHIP_W_MAX)
 }
 
 fn draw_chip(painter: &mut Painter, area: Area, item: &Item) {
     let look = Look::of_problem(item.state.mark);
-    painter.raised(area, 8.0, look);
+    painter.raised(area, CHIP_RADIUS, look);
 
     let y = area.center_y();
-    let (icon, text) = area.inset(8.0).split_left(16.0, 5.0);
-    painter.icon((icon.center_x(), y), 16.0, glyph_of(item.kind));
+    let (icon, text) = area.inset(8.0).split_left(ICON, 5.0);
+    painter.icon((icon.center_x(), y), ICON, glyph_of(item.kind));
 
-    let (status, name) = text.split_right(width_of(caption(item), T12).min(text.w * 0.7), 6.0);
+    let (status, name) =
+        text.split_right(width_of(caption(item), T12).min(text.w * STATUS_SHARE_MAX), 6.0);
     painter.name((name.x, y), name.w, &item.label, NAME);
     painter.label((status.x, y), status.w, caption(item), T12.ink(look.ink()));
 }

@@ -7,10 +7,11 @@ use protocol::{HandleKind, Item, Kind};
 
 use super::{Parts, RESPONSE_STEP, STORE_STEP, Sent, WATCH_STEP};
 use crate::area::{Area, Point, count_fitting};
+use crate::diagrams::inside::STATUS_PILL_FRAME_W;
 use crate::diagrams::inside::wrapped::{draw_lines, height_of, wrap};
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
-use crate::shapes::{Look, PillStyle, pill_width};
+use crate::shapes::{COMPONENT_RADIUS, Look, PANEL_RADIUS, PillStyle, pill_width};
 use crate::style::{Ink, T12, T13, T14, T15, T18};
 use crate::text::{fitting_style, width_of};
 
@@ -18,16 +19,34 @@ const WATCHERS_TITLE_H: f64 = 20.0;
 const WATCHER_H_MIN: f64 = 21.0;
 const WATCHER_H_MAX: f64 = 34.0;
 const WATCHER_GAP: f64 = 4.0;
+const RADIUS: f64 = 8.0;
+const TAG_RADIUS: f64 = 6.0;
+const TAG_H: f64 = 24.0;
+/// The gap between a status and the lines above it.
+const TAG_GAP: f64 = 3.0;
+/// From this height, etcd has the written key below its name, with a disk between them.
+const TALL_STORE_FROM_H: f64 = 70.0;
+/// From this width, a lower one has that key beside its name.
+const WIDE_STORE_FROM_W: f64 = 140.0;
+const STORE_TITLE_W: f64 = 54.0;
+const STORE_TITLE_H: f64 = 26.0;
+const DISK_MIN: f64 = 22.0;
+const DISK_MAX: f64 = 52.0;
+/// The distance between the API server and the trunk of the watchers' wires.
+const TRUNK_GAP: f64 = 12.0;
 
 /// Draws the user, with the knob that sends a request as another.
 pub fn draw_sender(scene: &mut Scene, sender: &Rc<Item>, area: Area) {
     const ICON_W: f64 = 22.0;
+    const KNOB_RADIUS: f64 = 11.0;
+
     let handle = sender.handle(HandleKind::User);
 
-    scene.object(sender, area, 8.0, &mut |painter, area| {
-        painter.rounded(area, 8.0, "control");
-        let (knob, mut text) = area.inset(4.0).split_right(handle.map_or(0.0, |_| 22.0), 0.0);
-        painter.knob((knob.center_x(), knob.center_y()), 11.0, handle);
+    scene.object(sender, area, RADIUS, &mut |painter, area| {
+        painter.rounded(area, RADIUS, "control");
+        let (knob, mut text) =
+            area.inset(4.0).split_right(handle.map_or(0.0, |_| 2.0 * KNOB_RADIUS), 0.0);
+        painter.knob(knob.center(), KNOB_RADIUS, handle);
 
         let has_icon = width_of(&sender.label, T13.bold()) + ICON_W + 6.0 <= text.w;
         if has_icon {
@@ -50,11 +69,8 @@ fn draw_user(painter: &mut Painter, (x, y): Point) {
 
 /// Draws the button that sends a request as the terminal's own user.
 pub fn draw_send_button(scene: &mut Scene, sender: &Item, area: Area) {
-    scene.painter().small_button(
-        area,
-        t!("drawing-apiserver-create-pod"),
-        sender.handle(HandleKind::Send),
-    );
+    let label = t!("drawing-apiserver-create-pod");
+    scene.painter().small_button(area, label, sender.handle(HandleKind::Send));
 }
 
 /// Draws the request's object, with the verb and the resource.
@@ -64,8 +80,8 @@ pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
 
     let Some((object, request)) = parts.object.zip(parts.request) else { return };
     let action = request.model.action.as_str();
-    let fits_pill =
-        pill_width(object, area.h) - KNOB_W <= area.w && width_of(action, T12) + 44.0 <= area.w;
+    let fits_pill = pill_width(object, area.h) - KNOB_W <= area.w
+        && width_of(action, T12) + STATUS_PILL_FRAME_W <= area.w;
 
     scene.at_step(0, |scene| {
         if object.kind == Kind::Pod && fits_pill {
@@ -77,12 +93,13 @@ pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
             return scene.pod(object, area, style);
         }
 
-        scene.object(object, area, 11.0, &mut |painter, area| {
+        scene.object(object, area, PANEL_RADIUS, &mut |painter, area| {
             painter.panel(area, Look::Active);
-            let (x, y, w) = (area.center_x(), area.center_y(), area.w - 8.0);
-            let class =
-                fitting_style(&object.label, w, &[T14.bold().centered(), T12.bold().centered()]);
-            painter.name((x, y - 8.0), w, &object.label, class);
+
+            let (x, y) = area.center();
+            let w = area.w - 8.0;
+            let style = fitting_style(&object.label, w, &[T14.bold(), T12.bold()]);
+            painter.name((x, y - 8.0), w, &object.label, style.centered());
 
             let verb = action.split(' ').next().unwrap_or_default();
             painter.first_label((x, y + 8.5), w, &[action, verb], T12.quiet().centered());
@@ -100,53 +117,50 @@ fn draw_tag(scene: &mut Scene, request: Sent<'_>, area: Area) {
     let fill = if request.model.ended_at().is_some() { "fill-failed" } else { "fill-ready" };
     let status = &request.item.state.word;
 
-    scene.object(request.item, area, 6.0, &mut |painter, area| {
-        painter.rounded(area, 6.0, fill);
+    scene.object(request.item, area, TAG_RADIUS, &mut |painter, area| {
+        painter.rounded(area, TAG_RADIUS, fill);
         let size = fitting_style(status, area.w - 8.0, &[T14.bold(), T12.bold()]);
         let style = size.centered().ink(Ink::OnFill);
-        painter.label((area.center_x(), area.center_y()), area.w, status, style);
+        painter.label(area.center(), area.w, status, style);
     });
 }
 
 /// Draws the sender and the status of the last rejected request, at the start of its line. They
 /// get the part of `side` above that line, so the name is left out first, and then the caption.
 pub(super) fn draw_rejected_sender(scene: &mut Scene, rejection: Sent<'_>, side: Area, y: f64) {
-    let tag = Area { y: y - 12.0, h: 24.0, ..side };
+    let tag = Area { y: y - TAG_H / 2.0, h: TAG_H, ..side };
     draw_tag(scene, rejection, tag);
 
     let user = &rejection.model.user;
     let mut lines = wrap(t!("drawing-apiserver-last-rejection"), side.w, T12.quiet(), 1);
     lines.extend(wrap(user, side.w, fitting_style(user, side.w, &[T14.bold(), T12.bold()]), 2));
-    while !lines.is_empty() && tag.y - height_of(&lines) - 3.0 < side.y {
+    while !lines.is_empty() && tag.y - height_of(&lines) - TAG_GAP < side.y {
         lines.pop();
     }
 
     let h = height_of(&lines);
-    draw_lines(scene.painter(), Area { y: tag.y - h - 3.0, h, ..side }, &lines);
+    draw_lines(scene.painter(), Area { y: tag.y - h - TAG_GAP, h, ..side }, &lines);
 }
 
 /// Draws etcd with the key that was written, as far as the area allows.
 pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
     let has_quorum = Look::of_problem(parts.store.state.mark) == Look::Normal;
-    let (note, note_color) = match has_quorum {
-        true => (parts.written_key(), Ink::SteelActive),
-        false => (parts.store.state.word.as_str(), Ink::Failed),
+    let (note, note_color) = if has_quorum {
+        (parts.written_key(), Ink::SteelActive)
+    } else {
+        (parts.store.state.word.as_str(), Ink::Failed)
     };
     let color = if has_quorum { Ink::OnSteel } else { Ink::Normal };
 
-    scene.object(parts.store, area, 13.0, &mut |painter, area| {
+    scene.object(parts.store, area, COMPONENT_RADIUS, &mut |painter, area| {
         painter.component_body(area, has_quorum);
         let note_lines =
             |w: f64, lines_max| wrap(note, w, T12.bold().centered().ink(note_color), lines_max);
 
-        if area.h < 70.0 {
-            let (title, rest) = area.split_left(if area.w < 140.0 { area.w } else { 54.0 }, 0.0);
-            painter.label(
-                (title.center_x(), title.center_y()),
-                title.w,
-                "etcd",
-                T14.bold().centered().ink(color),
-            );
+        if area.h < TALL_STORE_FROM_H {
+            let (title, rest) = area
+                .split_left(if area.w < WIDE_STORE_FROM_W { area.w } else { STORE_TITLE_W }, 0.0);
+            painter.label(title.center(), title.w, "etcd", T14.bold().centered().ink(color));
             let lines = note_lines(rest.w - 8.0, usize::MAX);
             if rest.w > 0.0 && lines.len() <= 2 {
                 painter.at_step(STORE_STEP, |painter| draw_lines(painter, rest, &lines));
@@ -154,19 +168,14 @@ pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
             return;
         }
 
-        let (title, rest) = area.padded(5.0, 6.0).split_top(26.0, 0.0);
-        painter.label(
-            (title.center_x(), title.center_y()),
-            title.w,
-            "etcd",
-            T18.bold().centered().ink(color),
-        );
+        let (title, rest) = area.padded(5.0, 6.0).split_top(STORE_TITLE_H, 0.0);
+        painter.label(title.center(), title.w, "etcd", T18.bold().centered().ink(color));
         let lines = note_lines(rest.w, 4);
         let (key, middle) = rest.split_bottom(height_of(&lines).max(16.0) + 4.0, 0.0);
         painter.at_step(STORE_STEP, |painter| draw_lines(painter, key, &lines));
 
-        let size = (middle.h - 10.0).min(52.0);
-        if size >= 22.0 {
+        let size = (middle.h - 10.0).min(DISK_MAX);
+        if size >= DISK_MIN {
             draw_disk(painter, middle.centered(size * 0.92, size), has_quorum);
         }
     });
@@ -174,8 +183,8 @@ pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
 
 fn draw_disk(painter: &mut Painter, area: Area, is_on_steel: bool) {
     let lid = area.h * 0.15;
-    let (left, right, top, low) =
-        (n(area.x), n(area.right()), n(area.y + lid), n(area.bottom() - lid));
+    let [left, right] = [area.x, area.right()].map(n);
+    let [top, low] = [area.y + lid, area.bottom() - lid].map(n);
     let arc = format!("A{} {} 0 0 0", n(area.w / 2.0), n(lid));
 
     let outline = format!(
@@ -192,12 +201,8 @@ pub(super) fn watchers_h(parts: &Parts<'_>) -> f64 {
 /// Draws the watchers in a column, with a wire from `source` to each that was sent an event.
 pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, source: Point) {
     let (title, list) = area.split_top(WATCHERS_TITLE_H, 0.0);
-    scene.painter().label(
-        (title.x + 2.0, title.center_y()),
-        title.w,
-        t!("drawing-apiserver-watchers"),
-        T12.bold().quiet(),
-    );
+    let at = (title.x + 2.0, title.center_y());
+    scene.painter().label(at, title.w, t!("drawing-apiserver-watchers"), T12.bold().quiet());
 
     // A watcher without an event has a second line.
     let weight = |count: u32| if count == 0 { 1.5 } else { 1.0 };
@@ -217,12 +222,12 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
     scene.at_step(WATCH_STEP, |scene| {
         for ((item, count), row) in watchers.iter().zip(&rows) {
             if *count > 0 {
-                let (trunk, y) = (source.0 + 12.0, row.center_y());
-                scene
-                    .painter()
-                    .arrow(&[source, (trunk, source.1), (trunk, y), (row.x, y)], Look::Active);
+                let trunk = source.0 + TRUNK_GAP;
+                let y = row.center_y();
+                let points = [source, (trunk, source.1), (trunk, y), (row.x, y)];
+                scene.painter().arrow(&points, Look::Active);
             }
-            scene.object(item, *row, 8.0, &mut |painter, area| {
+            scene.object(item, *row, RADIUS, &mut |painter, area| {
                 draw_watcher(painter, item, *count, area)
             });
         }
@@ -235,7 +240,7 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
 
 fn draw_watcher(painter: &mut Painter, item: &Item, count: u32, area: Area) {
     if count == 0 {
-        painter.rounded(area, 8.0, "shape-panel is-absent");
+        painter.rounded(area, RADIUS, "shape-panel is-absent");
         let text = area.inset(8.0);
         let lines = [
             wrap(&item.label, text.w, T12.bold().quiet(), 1),
@@ -244,7 +249,7 @@ fn draw_watcher(painter: &mut Painter, item: &Item, count: u32, area: Area) {
         return draw_lines(painter, text, &lines.concat());
     }
 
-    painter.rounded(area, 8.0, "machine");
+    painter.rounded(area, RADIUS, "machine");
     painter.circle(14.0, area.center_y(), 4.5, "steel-line steel-active");
     let name = if count > 1 { format!("{count} × {}", item.label) } else { item.label.clone() };
     let size = fitting_style(&name, area.w - 30.0, &[T13.bold(), T12.bold()]);
@@ -259,15 +264,10 @@ pub(super) fn draw_watcher_count(scene: &mut Scene, parts: &Parts<'_>, area: Are
     let text = t!("drawing-apiserver-watcher-count", count = parts.notified());
 
     scene.at_step(WATCH_STEP, |scene| {
-        scene
-            .painter()
-            .arrow(&[(area.center_x(), source_y), (area.center_x(), area.y)], Look::Active);
-        scene.painter().component_body(area, true);
-        scene.painter().label(
-            (area.center_x(), area.center_y()),
-            area.w,
-            &text,
-            T12.bold().centered().ink(Ink::OnSteel),
-        );
+        let x = area.center_x();
+        let painter = scene.painter();
+        painter.arrow(&[(x, source_y), (x, area.y)], Look::Active);
+        painter.component_body(area, true);
+        painter.label(area.center(), area.w, &text, T12.bold().centered().ink(Ink::OnSteel));
     });
 }

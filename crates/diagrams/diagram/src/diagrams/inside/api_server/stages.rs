@@ -12,7 +12,7 @@ use crate::diagrams::inside::Frame;
 use crate::diagrams::inside::wrapped::{Line, draw_lines, height_of, wrap};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Badge, Steel, small_button_width};
+use crate::shapes::{Badge, STEEL_HEAD, Steel, small_button_width};
 use crate::style::{Anchor, Ink, T12, T13, T14, T15, TextStyle};
 use crate::text::{fitting_style, width_of};
 
@@ -28,6 +28,18 @@ const WALL_W: f64 = 12.0;
 const CARD_H_MIN: f64 = 44.0;
 const CHANGE_H: f64 = 15.5;
 const STORAGE: usize = STAGES.len() - 1;
+const RADIUS: f64 = 8.0;
+const FINDING_LINES_MAX: usize = 3;
+/// On a phone, the last rejection's line is this far to the right of the request's.
+const REJECTION_LINE_X: f64 = 30.0;
+/// The radii of the badges on that line.
+const REJECTED_RADIUS: f64 = 13.0;
+const PASSED_RADIUS: f64 = 9.0;
+/// The height of a caption above that line.
+const CAPTION_H: f64 = 18.0;
+/// The size from which a stage's title has larger text, and two lines.
+const LARGE_TITLE_FROM_W: f64 = 112.0;
+const TWO_LINES_FROM_H: f64 = 30.0;
 
 /// Where the stages are.
 pub struct Course {
@@ -52,13 +64,22 @@ struct Place {
 impl Course {
     /// Places the stages from left to right.
     pub fn across(component: Area, margin: f64) -> Course {
+        /// The radius of a badge as a share of the component's height, and its limits.
+        const RADIUS_SHARE: f64 = 0.068;
+        const RADIUS_MIN: f64 = 14.0;
+        const RADIUS_MAX: f64 = 21.0;
+        /// The same for the distance of the request's line from the top.
+        const LINE_SHARE: f64 = 0.28;
+        const LINE_Y_MIN: f64 = 56.0;
+        const TITLE_H_MAX: f64 = 42.0;
+
         let (band, stages) = component.inset(margin).padded(0.0, 4.0).split_bottom(BAND_H, 0.0);
-        let radius = (component.h * 0.068).clamp(14.0, 21.0);
-        let y = component.y + (component.h * 0.28).max(56.0);
+        let radius = (component.h * RADIUS_SHARE).clamp(RADIUS_MIN, RADIUS_MAX);
+        let y = component.y + (component.h * LINE_SHARE).max(LINE_Y_MIN);
 
         let place = |whole: Area| Place {
             whole,
-            title: Area { h: (y - radius - whole.y - 4.0).min(42.0), ..whole },
+            title: Area { h: (y - radius - whole.y - 4.0).min(TITLE_H_MAX), ..whole },
             badge: (whole.center_x(), y),
             card: whole.below(y + radius + component.h * 0.04),
         };
@@ -68,11 +89,17 @@ impl Course {
 
     /// Places the stages from top to bottom.
     pub(super) fn down(component: Area, parts: &Parts<'_>) -> Course {
-        let is_rejected = parts.request.is_some_and(|it| it.model.ended_at().is_some());
+        const BAND_FROM_H: f64 = 300.0;
+        const IDLE_BAND_H: f64 = 110.0;
+        const MESSAGE_BAND_H: f64 = 70.0;
+        const GATES_W: f64 = 66.0;
+        const TITLE_W: f64 = 106.0;
+
+        let is_rejected = parts.request.is_some_and(|request| request.model.ended_at().is_some());
         let band_h = match parts.request {
-            _ if component.h < 300.0 => 0.0,
-            None => 110.0,
-            Some(_) if is_rejected => 70.0,
+            _ if component.h < BAND_FROM_H => 0.0,
+            None => IDLE_BAND_H,
+            Some(_) if is_rejected => MESSAGE_BAND_H,
             Some(_) if parts.rejection.is_some() => BAND_H,
             Some(_) => 0.0,
         };
@@ -80,8 +107,8 @@ impl Course {
         let radius = (stages.h / 18.0).min(14.0);
 
         let place = |whole: Area| {
-            let (gates, rest) = whole.split_left(66.0, 0.0);
-            let (title, card) = rest.split_left(106.0, 2.0);
+            let (gates, rest) = whole.split_left(GATES_W, 0.0);
+            let (title, card) = rest.split_left(TITLE_W, 2.0);
             Place { whole, title, badge: (gates.x + 16.0, whole.center_y()), card }
         };
         let heights = if parts.request.is_some() { HEIGHTS } else { [1.0; 6] };
@@ -122,7 +149,8 @@ impl Course {
         }
     }
 
-    /// Draws the request's line, from the points of its entry to where it ends or to those of its exit.
+    /// Draws the request's line, from the points of its entry to where it ends or to those of its
+    /// exit.
     pub(super) fn draw_way(
         &self,
         scene: &mut Scene,
@@ -153,7 +181,8 @@ impl Course {
         }
     }
 
-    /// Draws each stage's title, gate and finding. Returns the area of the watch cache, if it has one.
+    /// Draws each stage's title, gate and finding. Returns the area of the watch cache, if it has
+    /// one.
     pub(super) fn draw_stages(
         &self,
         scene: &mut Scene,
@@ -168,14 +197,14 @@ impl Course {
         for (stage, (item, outcome)) in parts.stages.iter().zip(&request.model.outcomes).enumerate()
         {
             let place = self.places[stage].local();
-            scene.object(item, self.places[stage].whole, 8.0, &mut |painter, _| {
+            scene.object(item, self.places[stage].whole, RADIUS, &mut |painter, _| {
                 let is_reached = *outcome != Outcome::NotReached;
                 let color = if is_reached { Ink::OnSteel } else { Ink::OnSteelQuiet };
                 self.draw_title(painter, item, place.title, color);
 
                 painter.at_step(stage + 1, |painter| {
                     painter.badge(place.badge, self.radius, badge_of(*outcome));
-                    if let Some(Part::Stage(finding)) = part_of(item).filter(|_| is_reached) {
+                    if is_reached && let Some(Part::Stage(finding)) = part_of(item) {
                         self.draw_finding(painter, finding, *outcome, place.card);
                     }
                 });
@@ -183,17 +212,22 @@ impl Course {
         }
 
         self.draw_message(scene, request);
-        (parts.notified() > 0).then(|| self.draw_cache(scene)).flatten()
+        if parts.notified() > 0 { self.draw_cache(scene) } else { None }
     }
 
     fn draw_idle(&self, scene: &mut Scene, frame: &Frame<'_>, parts: &Parts<'_>) {
+        const TEXT_FROM_H: f64 = 90.0;
+        const TEXT_H: f64 = 62.0;
+        const BUTTON_H: f64 = 30.0;
+
         for (item, place) in parts.stages.iter().zip(&self.places) {
-            let whole = match self.is_vertical {
-                true => place.whole,
-                false => Area { h: place.card.y - place.whole.y, ..place.whole },
+            let whole = if self.is_vertical {
+                place.whole
+            } else {
+                Area { h: place.card.y - place.whole.y, ..place.whole }
             };
             let place = place.local();
-            scene.object(item, whole, 8.0, &mut |painter, _| {
+            scene.object(item, whole, RADIUS, &mut |painter, _| {
                 let (x, y) = place.badge;
                 if frame.is_running {
                     self.draw_title(painter, item, place.title, Ink::OnSteel);
@@ -207,27 +241,28 @@ impl Course {
 
         let space =
             if self.is_vertical { self.band } else { self.band.below(self.places[0].card.y) };
-        if space.h < 90.0 {
+        if space.h < TEXT_FROM_H {
             return;
         }
-        let (text, button) = space.centered(space.w - 24.0, 100.0).split_top(62.0, 4.0);
+        let (text, button) = space.centered(space.w - 24.0, 100.0).split_top(TEXT_H, 4.0);
         let (sentence, color) = idle_text(frame, parts);
         scene.painter().paragraph(text, sentence, T15.bold().ink(color));
 
         let label = t!("inside-plug");
-        let button = button.centered(small_button_width(label, 30.0), 30.0);
+        let button = button.centered(small_button_width(label, BUTTON_H), BUTTON_H);
         scene.painter().small_button(button, label, frame.plug_handle());
     }
 
     fn draw_title(&self, painter: &mut Painter, item: &Rc<Item>, area: Area, color: Ink) {
         let longest_word = item.label.split(' ').max_by_key(|word| word.len()).unwrap_or_default();
-        let size = match self.places[0].title.w >= 112.0 {
-            true => fitting_style(longest_word, area.w, &[T14.bold(), T13.bold()]),
-            false => T12.bold(),
+        let size = if self.places[0].title.w >= LARGE_TITLE_FROM_W {
+            fitting_style(longest_word, area.w, &[T14.bold(), T13.bold()])
+        } else {
+            T12.bold()
         };
         let style =
             size.ink(color).anchor(if self.is_vertical { Anchor::Left } else { Anchor::Center });
-        let words = item.label.splitn(if area.h >= 30.0 { 2 } else { 1 }, ' ');
+        let words = item.label.splitn(if area.h >= TWO_LINES_FROM_H { 2 } else { 1 }, ' ');
         let lines: Vec<Line> = words.map(|word| (word.into(), style)).collect();
         draw_lines(painter, area, &lines);
     }
@@ -242,13 +277,9 @@ impl Course {
         let padding = if finding.changes.is_empty() { 3.0 } else { 5.0 };
         let lines = match outcome {
             Outcome::Skipped => {
-                let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, 3);
-                wrap(
-                    &finding.caption,
-                    space.w - 2.0 * padding,
-                    T12.centered().ink(Ink::OnSteelQuiet),
-                    lines_max,
-                )
+                let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, FINDING_LINES_MAX);
+                let style = T12.centered().ink(Ink::OnSteelQuiet);
+                wrap(&finding.caption, space.w - 2.0 * padding, style, lines_max)
             }
             _ if finding.changes.is_empty() => {
                 finding_lines(finding, outcome, space.inset(padding))
@@ -260,31 +291,32 @@ impl Course {
         let card = if self.is_vertical { space.centered(space.w, h) } else { Area { h, ..space } };
         match outcome {
             Outcome::Skipped => painter.steel_well(card),
-            Outcome::Rejected => painter.rounded(card, 8.0, "finding steel-failed"),
-            _ if finding.changes.is_empty() => painter.rounded(card, 8.0, "finding"),
-            _ => painter.rounded(card, 8.0, "finding steel-active"),
+            Outcome::Rejected => painter.rounded(card, RADIUS, "finding steel-failed"),
+            _ if finding.changes.is_empty() => painter.rounded(card, RADIUS, "finding"),
+            _ => painter.rounded(card, RADIUS, "finding steel-active"),
         }
         draw_lines(painter, card.inset(padding), &lines);
     }
 
     /// Draws the watch cache below the storage stage, if there is space.
     fn draw_cache(&self, scene: &mut Scene) -> Option<Area> {
+        const CACHE_H: f64 = 38.0;
+        const ARROW_H: f64 = 24.0;
+        const ARROW_H_MIN: f64 = 12.0;
+
         let space = self.places[STORAGE].card;
         let top = space.y + CARD_H_MIN;
-        let cache = Area { h: 38.0, ..space.below((top + 24.0).min(space.bottom() - 38.0)) };
-        if self.is_vertical || cache.y < top + 12.0 {
+        let cache =
+            Area { h: CACHE_H, ..space.below((top + ARROW_H).min(space.bottom() - CACHE_H)) };
+        if self.is_vertical || cache.y < top + ARROW_H_MIN {
             return None;
         }
 
-        let (x, y) = (cache.center_x(), cache.center_y());
-        let lines = wrap(
-            t!("drawing-apiserver-watch-cache"),
-            cache.w - 16.0,
-            T12.bold().centered().ink(Ink::OnSteel),
-            2,
-        );
+        let (x, y) = cache.center();
+        let style = T12.bold().centered().ink(Ink::OnSteel);
+        let lines = wrap(t!("drawing-apiserver-watch-cache"), cache.w - 16.0, style, 2);
         scene.painter().at_step(WATCH_STEP, |painter| {
-            painter.pointed(&[(x, top), (x, cache.y)], 9.0, Steel::Active.class());
+            painter.pointed(&[(x, top), (x, cache.y)], STEEL_HEAD, Steel::Active.class());
             painter.line(
                 &[(cache.right(), y), (self.component.right(), y)],
                 "wire flush steel-active",
@@ -319,13 +351,16 @@ impl Course {
 
     /// Draws the last rejected request on a line of its own. `side` is the column for its sender.
     pub(super) fn draw_rejection(&self, scene: &mut Scene, parts: &Parts<'_>, side: Option<Area>) {
-        let Some(rejection) = parts.rejection.filter(|_| self.band.h > 0.0) else { return };
+        if self.band.h <= 0.0 {
+            return;
+        }
+        let Some(rejection) = parts.rejection else { return };
         let Some(last) = rejection.model.ended_at() else { return };
 
         let y = self.band.bottom() - 15.0;
         let side = side.filter(|side| y - side.y >= SENDER_H_MIN);
         let gate = |stage: usize| match self.badge(stage) {
-            (x, y) if self.is_vertical => (x + 30.0, y),
+            (x, y) if self.is_vertical => (x + REJECTION_LINE_X, y),
             (x, _) => (x, y),
         };
         let start = match side {
@@ -350,26 +385,33 @@ impl Course {
         }
 
         for (stage, outcome) in rejection.model.outcomes.iter().enumerate().take(last + 1) {
-            let radius = if *outcome == Outcome::Rejected { 13.0 } else { 9.0 };
+            let radius =
+                if *outcome == Outcome::Rejected { REJECTED_RADIUS } else { PASSED_RADIUS };
             scene.painter().badge(gate(stage), radius, badge_of(*outcome));
         }
         if let Some(cross) = between {
-            scene.painter().badge(cross, 13.0, Badge::Refused);
+            scene.painter().badge(cross, REJECTED_RADIUS, Badge::Refused);
         }
     }
 
     /// Draws a reason after its cross, or else above the line and right of `free_from`.
     fn draw_reason(&self, painter: &mut Painter, reason: &str, (x, y): Point, free_from: f64) {
-        let style = T13.bold().ink(Ink::SteelFailed);
-        let w = width_of(reason, style) + 16.0;
+        const PADDING: f64 = 8.0;
+        /// The part of a well on the line that the cross covers.
+        const CROSS_W: f64 = 12.0;
+        const WELL_H: f64 = 24.0;
 
-        let well = match x + 12.0 + w <= self.band.right() {
-            true => Area { x, y: y - 12.0, w: w + 12.0, h: 24.0 },
-            false => Area { x: self.band.right() - w, y: self.band.y + 1.0, w, h: 18.0 },
+        let style = T13.bold().ink(Ink::SteelFailed);
+        let w = width_of(reason, style) + 2.0 * PADDING;
+
+        let well = if x + CROSS_W + w <= self.band.right() {
+            Area { x, y: y - WELL_H / 2.0, w: w + CROSS_W, h: WELL_H }
+        } else {
+            Area { x: self.band.right() - w, y: self.band.y + 1.0, w, h: CAPTION_H }
         };
         if well.x >= free_from || well.center_y() == y {
             painter.steel_well(well);
-            painter.label((well.right() - w + 8.0, well.center_y()), w, reason, style);
+            painter.label((well.right() - w + PADDING, well.center_y()), w, reason, style);
         }
     }
 
@@ -379,8 +421,8 @@ impl Course {
         let caption = rejection_caption(rejection);
         let w = (width_of(&caption, STYLE) + 12.0).min(self.band.w);
 
-        let area = Area { y: self.band.y + 1.0, w, h: 18.0, ..self.band };
-        scene.object(rejection.item, area, 8.0, &mut |painter, area| {
+        let area = Area { y: self.band.y + 1.0, w, h: CAPTION_H, ..self.band };
+        scene.object(rejection.item, area, RADIUS, &mut |painter, area| {
             painter.steel_well(area);
             painter.label((6.0, area.center_y()), w - 12.0, &caption, STYLE);
         });
@@ -389,12 +431,12 @@ impl Course {
 
     fn draw_rejection_note(&self, scene: &mut Scene, rejection: Sent<'_>, reason: &str) {
         // The request's own line passes on the left.
-        let (_, area) = self.band.split_left(30.0, 0.0);
+        let (_, area) = self.band.split_left(REJECTION_LINE_X, 0.0);
         let mut lines =
             wrap(&rejection_caption(rejection), area.w - 16.0, T12.ink(Ink::OnSteelQuiet), 1);
         lines.extend(wrap(reason, area.w - 16.0, T12.bold().ink(Ink::SteelFailed), 2));
 
-        scene.object(rejection.item, area, 8.0, &mut |painter, area| {
+        scene.object(rejection.item, area, RADIUS, &mut |painter, area| {
             painter.steel_well(area);
             draw_lines(painter, area.inset(8.0), &lines);
         });
@@ -416,7 +458,7 @@ impl Place {
 
 /// Returns the stage after which a request failed, if no stage rejected it.
 fn failed_after(request: Sent<'_>) -> Option<usize> {
-    request.model.ended_at().filter(|_| request.model.rejected_at().is_none())
+    if request.model.rejected_at().is_some() { None } else { request.model.ended_at() }
 }
 
 fn halfway(from: Point, to: Point) -> Point {
@@ -440,7 +482,7 @@ fn rejection_caption(rejection: Sent<'_>) -> String {
 fn finding_lines(finding: &Finding, outcome: Outcome, space: Area) -> Vec<Line> {
     let color = if outcome == Outcome::Rejected { Ink::Failed } else { Ink::Normal };
     let size = fitting_style(&finding.value, space.w - 4.0, &[T14.bold(), T13.bold(), T12.bold()]);
-    let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, 3);
+    let lines_max = ((space.h / CHANGE_H) as usize).clamp(1, FINDING_LINES_MAX);
 
     let value = wrap(&finding.value, space.w, size.centered().ink(color), lines_max);
     let both = [wrap(&finding.caption, space.w, T12.centered().quiet(), 2), value.clone()].concat();

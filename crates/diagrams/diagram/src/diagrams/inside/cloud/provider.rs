@@ -12,7 +12,7 @@ use crate::board::Board;
 use crate::diagrams::inside::managers::ranked;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Look, PANEL_RADIUS, small_button_width};
+use crate::shapes::{COMPONENT_RADIUS, Look, PANEL_RADIUS, STEEL_HEAD, small_button_width};
 use crate::style::{Ink, T12, T13, T14, T15, T18, T20};
 use crate::text::{fitting_style, width_of};
 
@@ -23,6 +23,21 @@ const MACHINE_W_MIN: f64 = 42.0;
 const STACKED_FROM_H: f64 = 38.0;
 const SWITCH_W: f64 = 38.0;
 const PORT_H: f64 = 18.0;
+const ROUTE_TABLE_RADIUS: f64 = 8.0;
+/// From this width, the load balancer has an icon, and the VMs are further apart.
+const ROOMY_FROM_W: f64 = 260.0;
+const BALANCER_TEXT_H_MAX: f64 = 72.0;
+const BALANCER_ICON_MAX: f64 = 48.0;
+/// The address gets smaller rather than take more than this share of its row.
+const ADDRESS_SHARE: f64 = 0.68;
+/// The share of the VMs' height that the wires to them take, and its limit.
+const WIRES_SHARE: f64 = 0.26;
+const WIRES_H_MAX: f64 = 40.0;
+const MACHINE_W_MAX: f64 = 150.0;
+const MACHINE_H_MAX: f64 = 96.0;
+const ZONE_LINE_H: f64 = 19.0;
+/// From this height, a zone also counts its VMs that are off.
+const THREE_LINES_FROM_H: f64 = 42.0;
 
 /// Draws the provider and what it runs.
 pub fn draw(scene: &mut Scene, board: &Board, provider: &Rc<Item>, plan: &Plan) {
@@ -40,16 +55,18 @@ pub fn draw(scene: &mut Scene, board: &Board, provider: &Rc<Item>, plan: &Plan) 
             Part::Balancer(model) => {
                 balancer = model.as_ref();
                 let draw = |scene: &mut Scene| {
-                    scene.object(item, plan.balancer, 13.0, &mut |painter, area| match balancer {
-                        Some(balancer) => draw_balancer(painter, area, item, balancer),
-                        None => draw_no_balancer(painter, area, item),
+                    scene.object(item, plan.balancer, COMPONENT_RADIUS, &mut |painter, area| {
+                        match balancer {
+                            Some(balancer) => draw_balancer(painter, area, item, balancer),
+                            None => draw_no_balancer(painter, area, item),
+                        }
                     });
                 };
                 if is_asked { scene.at_step(step::BALANCER, draw) } else { draw(scene) }
             }
             Part::RouteTable => {
                 has_routes = true;
-                scene.object(item, plan.route_table, 8.0, &mut |painter, area| {
+                scene.object(item, plan.route_table, ROUTE_TABLE_RADIUS, &mut |painter, area| {
                     draw_route_table(painter, area, item);
                 });
             }
@@ -60,15 +77,18 @@ pub fn draw(scene: &mut Scene, board: &Board, provider: &Rc<Item>, plan: &Plan) 
 }
 
 fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
+    /// The width of the title apart from its name and its button.
+    const FRAME_W: f64 = 34.0;
+
     let name_w = width_of(&provider.label, T14.bold());
     if let Some(handle) = provider.handles.first() {
         let is_cut = handle.kind == HandleKind::Plug;
         let short = if is_cut { t!("provider-reconnect") } else { t!("provider-cut") };
-        let fits = |label: &&str| small_button_width(label, row.h) + name_w + 34.0 <= row.w;
+        let fits = |label: &&str| small_button_width(label, row.h) + name_w + FRAME_W <= row.w;
         let label = [handle.label.as_str(), short].into_iter().find(fits);
 
         let (button, rest) =
-            row.split_right(label.map_or(row.h, |it| small_button_width(it, row.h)), 4.0);
+            row.split_right(label.map_or(row.h, |label| small_button_width(label, row.h)), 4.0);
         painter.small_button(button, label.unwrap_or(short), Some(handle));
         row = rest;
     }
@@ -79,15 +99,11 @@ fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
     painter.label((text.x, y), text.w, &provider.label, T14.bold());
 
     let (_, rest) = text.split_left(name_w, 6.0);
-    match provider.state.mark {
-        StatusIcon::Off => painter.label_if_fits(
-            (rest.x, y),
-            rest.w,
-            &provider.state.word,
-            T12.bold().ink(Ink::Failed),
-        ),
-        _ => painter.label_if_fits((rest.x, y), rest.w, t!("provider-role"), T13.quiet()),
+    let (note, style) = match provider.state.mark {
+        StatusIcon::Off => (provider.state.word.as_str(), T12.bold().ink(Ink::Failed)),
+        _ => (t!("provider-role"), T13.quiet()),
     };
+    painter.label_if_fits((rest.x, y), rest.w, note, style);
 }
 
 fn draw_balancer(painter: &mut Painter, area: Area, item: &Item, balancer: &Balancer) {
@@ -96,29 +112,26 @@ fn draw_balancer(painter: &mut Painter, area: Area, item: &Item, balancer: &Bala
         StatusIcon::NotReady => Look::Warning,
         _ => Look::Active,
     };
-    painter.raised(area, 13.0, look);
+    painter.raised(area, COMPONENT_RADIUS, look);
 
-    let mut text = area.padded(10.0, 5.0).centered(area.w, 72.0);
-    if area.w >= 260.0 {
-        let (icon, rest) = text.split_left(text.h.min(48.0), 12.0);
+    let mut text = area.padded(10.0, 5.0).centered(area.w, BALANCER_TEXT_H_MAX);
+    if area.w >= ROOMY_FROM_W {
+        let (icon, rest) = text.split_left(text.h.min(BALANCER_ICON_MAX), 12.0);
         painter.icon((icon.center_x() + 2.0, icon.center_y()), icon.w, "k-load-balancer");
         text = rest;
     }
 
     let rows = text.rows(&[2.4, 1.0, 1.8], 0.0);
-    let (title, y) = (rows[0], rows[0].center_y());
+    let title = rows[0];
+    let y = rows[0].center_y();
     let fonts = [T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()];
-    let font =
-        fitting_style(&item.label, title.w * 0.68, &fonts[if title.h < 26.0 { 2 } else { 0 }..]);
+    let fonts = if title.h < 26.0 { &fonts[2..] } else { &fonts };
+    let font = fitting_style(&item.label, title.w * ADDRESS_SHARE, fonts);
     painter.name((title.x, y), title.w, &item.label, font);
     if let Some((port, _)) = balancer.ports {
         let free_w = title.w - width_of(&item.label, font) - 6.0;
-        painter.label_if_fits(
-            (title.right(), y),
-            free_w,
-            &t!("provider-port", port),
-            T12.quiet().right(),
-        );
+        let text = t!("provider-port", port);
+        painter.label_if_fits((title.right(), y), free_w, &text, T12.quiet().right());
     }
 
     painter.progress(rows[1].centered(rows[1].w, 8.0), balancer.in_use, balancer.targets);
@@ -128,18 +141,19 @@ fn draw_balancer(painter: &mut Painter, area: Area, item: &Item, balancer: &Bala
 
 fn draw_no_balancer(painter: &mut Painter, area: Area, item: &Item) {
     let error = &item.state.note;
-    let (class, text, font) = match error.is_empty() {
-        true => ("shape-panel is-absent", &item.state.word, T14.quiet()),
-        false => ("shape-panel is-absent is-rejected", error, T12.ink(Ink::Failed)),
+    let (class, text, font) = if error.is_empty() {
+        ("shape-panel is-absent", &item.state.word, T14.quiet())
+    } else {
+        ("shape-panel is-absent is-rejected", error, T12.ink(Ink::Failed))
     };
-    painter.rounded(area, 13.0, class);
+    painter.rounded(area, COMPONENT_RADIUS, class);
     painter.paragraph(area.padded(8.0, 3.0), text, font);
 }
 
 fn draw_route_table(painter: &mut Painter, area: Area, item: &Item) {
-    painter.raised(area, 8.0, Look::Normal);
+    painter.raised(area, ROUTE_TABLE_RADIUS, Look::Normal);
     let both = format!("{}: {}", item.label, item.state.word);
-    let center = (area.center_x(), area.center_y());
+    let center = area.center();
     painter.first_label(center, area.w - 12.0, &[&both, &item.label], T12.quiet().centered());
 }
 
@@ -151,11 +165,12 @@ fn draw_targets(
     balancer: Option<&Balancer>,
     has_routes: bool,
 ) {
-    let gap = if plan.machines.w >= 260.0 { 7.0 } else { 3.0 };
-    let (wires, row) = plan.machines.split_top((plan.machines.h * 0.26).min(40.0), 0.0);
+    let gap = if plan.machines.w >= ROOMY_FROM_W { 7.0 } else { 3.0 };
+    let (wires, row) =
+        plan.machines.split_top((plan.machines.h * WIRES_SHARE).min(WIRES_H_MAX), 0.0);
     let (targets, are_zones) = targets_for(board, row, gap);
     let count = targets.len() as f64;
-    let row = Area { h: row.h.min(96.0), ..row.centered(count * 150.0, row.h) };
+    let row = Area { h: row.h.min(MACHINE_H_MAX), ..row.centered(count * MACHINE_W_MAX, row.h) };
     let node_port = balancer.and_then(|balancer| balancer.ports).map(|(_, node_port)| node_port);
 
     let cells = row.columns(&vec![1.0; targets.len()], gap);
@@ -172,7 +187,7 @@ fn draw_targets(
         if let Some(look) = look {
             let dashes = if look == Look::Ready { "" } else { "is-absent" };
             let points = [(x, wires.y + 2.0), (x, cell.y - 1.0)];
-            scene.painter().pointed(&points, 9.0, &format!("{} {dashes}", look.class()));
+            scene.painter().pointed(&points, STEEL_HEAD, &format!("{} {dashes}", look.class()));
         }
         if has_routes {
             let points = [(x, plan.route_table.y - 1.0), (x, cell.bottom() + 1.0)];
@@ -182,19 +197,17 @@ fn draw_targets(
         scene.object(item, cell, PANEL_RADIUS, &mut |painter, area| {
             let body = area.below(PORT_H / 2.0);
             let is_off = counts.off == counts.machines;
-            painter.rounded(
-                body,
-                PANEL_RADIUS,
-                if is_off { "machine off" } else { "shape-region" },
-            );
+            let class = if is_off { "machine off" } else { "shape-region" };
+            painter.rounded(body, PANEL_RADIUS, class);
             if let (Some(look), Some(port)) = (look, node_port) {
                 draw_port(painter, area, port, look);
             }
 
             let content = content_of(area);
-            match are_zones {
-                true => draw_zone(painter, content, item, counts),
-                false => draw_machine(painter, content, item, !is_off),
+            if are_zones {
+                draw_zone(painter, content, item, counts)
+            } else {
+                draw_machine(painter, content, item, !is_off)
             }
         });
     }
@@ -202,7 +215,8 @@ fn draw_targets(
 
 /// Returns the VMs if they fit in a row, or else their zones, and whether they are zones.
 fn targets_for(board: &Board, row: Area, gap: f64) -> (Vec<(&Rc<Item>, Targets)>, bool) {
-    let (mut machines, mut zones) = (Vec::new(), Vec::new());
+    let mut machines = Vec::new();
+    let mut zones = Vec::new();
     for (item, part) in parts(board) {
         match *part {
             Part::Machine(counts) => machines.push((item, counts)),
@@ -229,23 +243,21 @@ fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
 
     painter.rounded(tag, 6.0, &format!("shape-panel {}", look.class()));
     let style = T12.bold().centered().ink(look.ink());
-    painter.label_if_fits((tag.center_x(), tag.center_y()), tag.w, &text, style);
+    painter.label_if_fits(tag.center(), tag.w, &text, style);
 }
 
 fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
     const SWITCH_H: f64 = 22.0;
-    let (switch, name) = match area.h >= STACKED_FROM_H {
-        true => area.centered(area.w, 50.0).split_bottom(SWITCH_H + 2.0, 0.0),
-        false => area.inset(5.0).split_right(SWITCH_W, 2.0),
+    let (switch, name) = if area.h >= STACKED_FROM_H {
+        area.centered(area.w, 50.0).split_bottom(SWITCH_H + 2.0, 0.0)
+    } else {
+        area.inset(5.0).split_right(SWITCH_W, 2.0)
     };
 
     let font = fitting_style(&item.label, name.w - 6.0, &[T15.bold(), T13.bold(), T12.bold()]);
-    painter.name((name.center_x(), name.center_y()), name.w, &item.label, font.centered());
-    painter.small_switch(
-        switch.centered(SWITCH_W, SWITCH_H),
-        is_on,
-        item.handle(HandleKind::Power),
-    );
+    painter.name(name.center(), name.w, &item.label, font.centered());
+    let handle = item.handle(HandleKind::Power);
+    painter.small_switch(switch.centered(SWITCH_W, SWITCH_H), is_on, handle);
 }
 
 fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
@@ -256,7 +268,7 @@ fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
 
     let is_complete = counts.in_use == counts.targets;
     let color = if is_complete { Ink::Ready } else { Ink::Warning };
-    let mut lines = vec![([item.label.as_str(), suffix], T12.bold().centered().to_owned())];
+    let mut lines = vec![([item.label.as_str(), suffix], T12.bold().centered())];
     lines.push(match counts.targets {
         0 => ([item.state.word.as_str(), ""], T12.quiet().centered()),
         _ => (
@@ -264,12 +276,13 @@ fn draw_zone(painter: &mut Painter, area: Area, item: &Item, counts: Targets) {
             fitting_style(&ratio, area.w - 4.0, &[T15.bold(), T12.bold()]).centered().ink(color),
         ),
     });
-    if counts.off > 0 && area.h >= 42.0 {
+    if counts.off > 0 && area.h >= THREE_LINES_FROM_H {
         lines.push(([&off, ""], T12.centered().ink(Ink::Failed)));
     }
 
-    let rows = area.centered(area.w, 19.0 * lines.len() as f64).rows(&vec![1.0; lines.len()], 0.0);
+    let rows =
+        area.centered(area.w, ZONE_LINE_H * lines.len() as f64).rows(&vec![1.0; lines.len()], 0.0);
     for ((texts, style), row) in lines.iter().zip(rows) {
-        painter.first_label((row.center_x(), row.center_y()), row.w, texts, *style);
+        painter.first_label(row.center(), row.w, texts, *style);
     }
 }

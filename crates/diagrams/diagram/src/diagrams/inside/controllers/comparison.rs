@@ -15,6 +15,22 @@ use crate::text::{fitting_style, width_of};
 /// Up to this number, each object is a pill. Larger numbers are bars.
 const PILLS_MAX: u32 = 8;
 const RADIUS: f64 = 15.0;
+/// Half the width of the bubble's tail, at the bubble and at the Compare stage.
+const TAIL_REACH: f64 = 19.0;
+const TAIL_TIP_REACH: f64 = 10.0;
+/// The pills are never wider than this many would be.
+const SLOTS_MIN: u32 = 4;
+const UNIT_H: f64 = 15.0;
+const BUTTON_H: f64 = 32.0;
+const TEXT_H: f64 = 44.0;
+const TRACK_H_MAX: f64 = 32.0;
+const BAR_RADIUS: f64 = 6.0;
+/// The sizes from which the names, the values and a pill's sign are larger.
+const LARGE_NAMES_FROM_W: f64 = 340.0;
+const LARGE_VALUES_FROM_H: f64 = 42.0;
+const LARGE_SIGN_FROM_W: f64 = 44.0;
+/// The most of a row that its value should take.
+const VALUE_SHARE_MAX: f64 = 0.36;
 
 /// The name and the value of one of the two rows.
 struct Row<'a> {
@@ -30,9 +46,11 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, compare: Area) {
     });
     let Some((item, comparison)) = found else { return };
 
-    let (x, top, low) = (compare.center_x(), n(area.bottom() - 0.5), n(compare.y + 0.5));
-    let tail =
-        format!("M{} {top}H{}L{} {low}H{}z", n(x - 19.0), n(x + 19.0), n(x + 10.0), n(x - 10.0));
+    let x = compare.center_x();
+    let [top, low] = [area.bottom() - 0.5, compare.y + 0.5].map(n);
+    let [top_left, top_right] = [x - TAIL_REACH, x + TAIL_REACH].map(n);
+    let [low_left, low_right] = [x - TAIL_TIP_REACH, x + TAIL_TIP_REACH].map(n);
+    let tail = format!("M{top_left} {top}H{top_right}L{low_right} {low}H{low_left}z");
     scene.painter().path(tail, "steel-part");
 
     scene.object(item, area, RADIUS, &mut |painter, area| {
@@ -82,8 +100,9 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
         }
         Comparison::None => {
             let handle = item.handles.first();
-            let button_h = if handle.is_some() { 32.0 } else { 0.0 };
-            let (button, text) = area.centered(area.w, 44.0 + button_h).split_bottom(button_h, 0.0);
+            let button_h = if handle.is_some() { BUTTON_H } else { 0.0 };
+            let (button, text) =
+                area.centered(area.w, TEXT_H + button_h).split_bottom(button_h, 0.0);
             painter.paragraph(text, &item.state.word, T14.ink(Ink::OnSteel));
             painter.centered_button(button, handle.map_or("", |handle| &handle.label), handle);
         }
@@ -92,7 +111,7 @@ fn draw_values(painter: &mut Painter, area: Area, item: &Item, comparison: &Comp
 
 /// Draws the unit, and the name and value of each row. Returns the space that is left in the rows.
 fn draw_rows(painter: &mut Painter, area: Area, unit: &str, rows: [Row<'_>; 2]) -> [Area; 2] {
-    let (caption, area) = area.split_top(15.0, 0.0);
+    let (caption, area) = area.split_top(UNIT_H, 0.0);
     let unit_style = T12.right().ink(Ink::OnSteelQuiet);
     painter.label((caption.right(), caption.center_y() + 1.0), caption.w, unit, unit_style);
 
@@ -100,15 +119,17 @@ fn draw_rows(painter: &mut Painter, area: Area, unit: &str, rows: [Row<'_>; 2]) 
     let widest = |style: TextStyle, text: for<'r> fn(&'r Row<'_>) -> &'r str| {
         rows.iter().map(|row| width_of(text(row), style)).fold(0.0, f64::max)
     };
-    let name_font = if area.w >= 340.0 { T15.bold() } else { T13.bold() };
+    let name_font = if area.w >= LARGE_NAMES_FROM_W { T15.bold() } else { T13.bold() };
     let name_w = widest(name_font, |row| row.name) + area.w * 0.04;
-    let fonts: &[TextStyle] = if places[0].h >= 42.0 {
+
+    let fonts: &[TextStyle] = if places[0].h >= LARGE_VALUES_FROM_H {
         &[T40.bold(), T28.bold(), T20.bold()]
     } else {
         &[T28.bold(), T20.bold()]
     };
     let longest = rows.iter().map(|row| &row.value).max_by_key(|value| value.len());
-    let value_font = fitting_style(longest.map_or("", |value| value), area.w * 0.36, fonts);
+    let value_font =
+        fitting_style(longest.map_or("", |value| value), area.w * VALUE_SHARE_MAX, fonts);
     let value_w = widest(value_font, |row| &row.value);
 
     [0, 1].map(|index| {
@@ -118,12 +139,12 @@ fn draw_rows(painter: &mut Painter, area: Area, unit: &str, rows: [Row<'_>; 2]) 
         painter.label((name.x, y), name.w, rows[index].name, name_font.ink(Ink::OnSteel));
         let style = value_font.centered().ink(Ink::OnSteel);
         painter.label((value.center_x(), y), value.w, &rows[index].value, style);
-        track.centered(track.w, (track.h - 10.0).min(32.0))
+        track.centered(track.w, (track.h - 10.0).min(TRACK_H_MAX))
     })
 }
 
 fn draw_pills(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u32, change: i32) {
-    let slots = desired.max(current).max(4) as usize;
+    let slots = desired.max(current).max(SLOTS_MIN) as usize;
     let gap = if tracks[0].w / slots as f64 >= 36.0 { 7.0 } else { 3.0 };
     let [wanted, found] = tracks.map(|track| {
         let columns = track.columns(&vec![1.0; slots], gap).into_iter();
@@ -146,8 +167,9 @@ fn draw_pills(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u
         };
         painter.at_step(step::ACT, |painter| {
             painter.rounded(pill, pill.h / 2.0, fill);
-            let style = (if pill.w >= 44.0 { T18 } else { T13 }).bold().centered().ink(color);
-            let at = (pill.center_x(), pill.center_y());
+            let style =
+                (if pill.w >= LARGE_SIGN_FROM_W { T18 } else { T13 }).bold().centered().ink(color);
+            let at = pill.center();
             painter.first_label(at, pill.w - 6.0, &[sign, sign.trim_end_matches('1')], style);
         });
     }
@@ -167,8 +189,9 @@ fn draw_bars(painter: &mut Painter, tracks: [Area; 2], desired: u32, current: u3
     };
     painter.at_step(step::ACT, |painter| {
         let bar = draw_bar(painter, found, current.min(after), current.max(after), longest, fill);
-        let (text, style) = (format!("{sign}{}", change.abs()), T14.bold().centered().ink(color));
-        painter.label_if_fits((bar.center_x(), bar.center_y()), bar.w - 4.0, &text, style);
+        let text = format!("{sign}{}", change.abs());
+        let style = T14.bold().centered().ink(color);
+        painter.label_if_fits(bar.center(), bar.w - 4.0, &text, style);
     });
 }
 
@@ -186,7 +209,7 @@ fn draw_bar(
     let w = (unit * f64::from(to - from)).max(WIDTH_MIN);
     let bar = Area { x: (track.x + unit * f64::from(from)).min(track.right() - w), w, ..track };
     if to > from {
-        painter.rounded(bar, 6.0_f64.min(w / 2.0), class);
+        painter.rounded(bar, BAR_RADIUS.min(w / 2.0), class);
     }
     bar
 }

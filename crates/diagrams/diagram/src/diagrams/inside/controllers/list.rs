@@ -11,7 +11,7 @@ use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::inside::managers::ranked;
 use crate::scene::{LinkTarget, Scene};
-use crate::shapes::Badge;
+use crate::shapes::{Badge, INNER_RADIUS};
 use crate::style::{Ink, T12, T13, T15, T18, TextStyle};
 use crate::text::{fitting_style, width_of};
 
@@ -19,6 +19,13 @@ const ROW_H: f64 = 24.0;
 const COLUMN_W: f64 = 152.0;
 /// The space before a controller's name, for its lamp.
 const LAMP_W: f64 = 26.0;
+/// The height of the open controller's row, as a multiple of the others'.
+const OPEN_WEIGHT: f64 = 1.35;
+/// How far the open controller's tab reaches into the well: beside it, and above it.
+const TAB_OVERLAP_W: f64 = 16.0;
+const TAB_OVERLAP_H: f64 = 20.0;
+const LINK_ICON: f64 = 12.0;
+const LARGEST_NAME_FROM_H: f64 = 30.0;
 
 /// A controller in the list.
 #[derive(Clone, Copy)]
@@ -34,19 +41,20 @@ pub fn draw_column(scene: &mut Scene, board: &Board, area: Area, is_running: boo
     let (title, rest) = column.split_top(ROW_H - 2.0, 0.0);
     let (link, rest) = rest.split_bottom(ROW_H, 0.0);
     let style = T12.bold().ink(quiet(is_running));
-    scene.painter().label(
-        (title.x + 6.0, title.center_y()),
-        title.w,
-        t!("loop-controllers"),
-        style,
-    );
+    let at = (title.x + 6.0, title.center_y());
+    scene.painter().label(at, title.w, t!("loop-controllers"), style);
 
     let entries = choose(board, count_fitting(rest.h - 8.0, ROW_H, 0.0) as f64, |_| 1.0);
-    let weights: Vec<f64> = entries.iter().map(|it| if it.is_open { 1.35 } else { 1.0 }).collect();
+    let weights: Vec<f64> =
+        entries.iter().map(|entry| if entry.is_open { OPEN_WEIGHT } else { 1.0 }).collect();
     let rows = rest.rows(&weights, 0.0);
     if is_running {
         let open = entries.iter().position(|entry| entry.is_open);
-        draw_well(scene, well, open.map(|index| Area { w: column.w + 16.0, ..rows[index] }));
+        draw_well(
+            scene,
+            well,
+            open.map(|index| Area { w: column.w + TAB_OVERLAP_W, ..rows[index] }),
+        );
     }
 
     for (entry, row) in entries.iter().zip(rows) {
@@ -70,7 +78,7 @@ pub fn draw_row(scene: &mut Scene, board: &Board, area: Area, is_running: bool) 
     }
     if is_running {
         let open = tabs.iter().find(|(entry, _)| entry.is_open);
-        draw_well(scene, well, open.map(|(_, tab)| Area { h: tab.h + 20.0, ..*tab }));
+        draw_well(scene, well, open.map(|(_, tab)| Area { h: tab.h + TAB_OVERLAP_H, ..*tab }));
     }
 
     for (entry, tab) in tabs {
@@ -90,12 +98,14 @@ pub fn draw_directory(
 ) {
     let entries = entries(board);
     let first = if first < entries.len() { first } else { 0 };
-    let widest = entries.iter().map(|it| width_of(&it.item.label, T12.bold())).fold(0.0, f64::max);
+    let widest =
+        entries.iter().map(|entry| width_of(&entry.item.label, T12.bold())).fold(0.0, f64::max);
     let columns = count_fitting(area.w, widest + LAMP_W + 4.0, 0.0).max(1);
     let rows = count_fitting(area.h, ROW_H, 0.0).min(entries.len().div_ceil(columns)).max(2);
 
     let columns = area.columns(&vec![1.0; columns], 0.0).into_iter();
-    let mut cells: Vec<Area> = columns.flat_map(|it| it.rows(&vec![1.0; rows], 0.0)).collect();
+    let mut cells: Vec<Area> =
+        columns.flat_map(|column| column.rows(&vec![1.0; rows], 0.0)).collect();
     if (first > 0 || entries.len() > cells.len())
         && let Some(cell) = cells.pop()
     {
@@ -124,8 +134,8 @@ fn entries(board: &Board) -> Vec<Entry<'_>> {
     ranked(controllers.collect()).into_iter().map(|(_, entry)| entry).collect()
 }
 
-/// Returns the entries that fit in a length, in the list's order. The open one always does, and those
-/// that have written come before the others.
+/// Returns the entries that fit in a length, in the list's order. The open one always does, and
+/// those that have written come before the others.
 fn choose<'a>(board: &'a Board, length: f64, size: fn(&Entry<'a>) -> f64) -> Vec<Entry<'a>> {
     let mut entries = entries(board);
     base::sort::by_key(&mut entries, |entry| (!entry.is_open, !entry.has_written));
@@ -144,7 +154,7 @@ fn draw_well(scene: &mut Scene, well: Area, tab: Option<Area>) {
     // The second pass covers the outlines where the two overlap.
     for class in ["steel-well", "steel-well seamless"] {
         for area in tab.into_iter().chain([well]) {
-            scene.painter().rounded(area, 9.0, class);
+            scene.painter().rounded(area, INNER_RADIUS, class);
         }
     }
 }
@@ -157,16 +167,23 @@ fn draw_link(
     first: usize,
     is_running: bool,
 ) {
-    let (color, icon) = match is_running {
-        true => (Ink::SteelActive, "line-icon on-steel"),
-        false => (Ink::Accent, "line-icon accent"),
+    let (color, icon) = if is_running {
+        (Ink::SteelActive, "line-icon on-steel")
+    } else {
+        (Ink::Accent, "line-icon accent")
     };
     let style = fitting_style(label, area.w - 16.0, &[T13.bold(), T12.bold()]).ink(color);
-    scene.painter().label((area.x, area.center_y()), area.w, label, style);
+    scene.painter().label(area.left_center(), area.w, label, style);
 
     let icon_x = area.x + width_of(label, style) + 3.0;
-    if icon_x + 12.0 <= area.right() {
-        scene.painter().glyph_as("h-right", icon_x, area.center_y() - 6.0, (12.0, 12.0), icon);
+    if icon_x + LINK_ICON <= area.right() {
+        scene.painter().glyph_as(
+            "h-right",
+            icon_x,
+            area.center_y() - LINK_ICON / 2.0,
+            (LINK_ICON, LINK_ICON),
+            icon,
+        );
     }
     let focus = Some(format!("controller/{DIRECTORY}{first}"));
     scene.lead(area, name, LinkTarget::Diagram(View::Controllers, focus));
@@ -178,9 +195,8 @@ fn quiet(is_running: bool) -> Ink {
 
 impl Entry<'_> {
     fn tab_width(&self) -> f64 {
-        LAMP_W
-            + width_of(&self.item.label, if self.is_open { T13.bold() } else { T12.bold() })
-            + 8.0
+        let size = if self.is_open { T13 } else { T12 };
+        LAMP_W + width_of(&self.item.label, size.bold()) + 8.0
     }
 
     fn draw(&self, scene: &mut Scene, area: Area, is_running: bool) {
@@ -192,17 +208,20 @@ impl Entry<'_> {
             (false, true) => (&[T13.bold(), T12.bold()], bright),
             (false, false) => (&[T13, T12], quiet(is_running)),
         };
-        let fonts = if self.is_open && area.h < 30.0 { &fonts[1..] } else { fonts };
-        let class = fitting_style(label, width - 4.0, fonts).ink(color);
+        let fonts = if self.is_open && area.h < LARGEST_NAME_FROM_H { &fonts[1..] } else { fonts };
+        let style = fitting_style(label, width - 4.0, fonts).ink(color);
 
         scene.object(self.item, area, 8.0, &mut |painter, area| {
-            let (x, y) = (14.0, area.center_y());
+            const LAMP_X: f64 = 14.0;
+            const LAMP_RADIUS: f64 = 7.0;
+
+            let (x, y) = (LAMP_X, area.center_y());
             match (self.is_open && is_running, self.has_written) {
-                (true, _) => painter.circle(x, y, 7.0, "steel-fill steel-active"),
-                (false, true) => painter.badge((x, y), 7.0, Badge::Passed),
-                (false, false) => painter.circle(x, y, 3.5, "steel-fill steel-idle"),
+                (true, _) => painter.circle(x, y, LAMP_RADIUS, "steel-fill steel-active"),
+                (false, true) => painter.badge((x, y), LAMP_RADIUS, Badge::Passed),
+                (false, false) => painter.circle(x, y, LAMP_RADIUS / 2.0, "steel-fill steel-idle"),
             }
-            painter.name((LAMP_W, y), width, label, class);
+            painter.name((LAMP_W, y), width, label, style);
         });
 
         let target = LinkTarget::Diagram(View::Controllers, Some(self.item.key.clone()));

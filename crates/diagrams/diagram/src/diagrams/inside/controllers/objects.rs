@@ -11,9 +11,10 @@ use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::diagrams::area::of_kind;
 use crate::diagrams::inside::managers::ranked;
+use crate::diagrams::inside::{PILL_FRAME_W, STATUS_PILL_FRAME_W};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Look, PANEL_RADIUS, PillStyle};
+use crate::shapes::{Look, PANEL_RADIUS, PillStyle, STATUS_PILL_H};
 use crate::style::{Ink, T12, T13, T20, TextStyle};
 use crate::text::width_of;
 
@@ -23,6 +24,15 @@ const NOTE_H: f64 = 16.0;
 const SLIDER_H: f64 = 24.0;
 const CAPTION_H: f64 = 11.0;
 const BRACKET_H: f64 = 6.0;
+const CARD_PADDING: f64 = 10.0;
+/// On a phone, the chain's share of the width beside the other objects.
+const CHAIN_SHARE: f64 = 0.56;
+/// From this height, the chain's cards have more padding and longer arrows.
+const ROOMY_FROM_H: f64 = 245.0;
+/// The least heights of a Pod and of any other object, and the greatest of both.
+const POD_H_MIN: f64 = 21.0;
+const CARD_H_MIN: f64 = 36.0;
+const CELL_H_MAX: f64 = 46.0;
 
 type Drawn<'a> = (&'a Rc<Item>, &'a Object);
 
@@ -54,7 +64,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
 
     let is_split = is_narrow && !chain.is_empty() && !dependents.is_empty();
     let (column, beside) =
-        if is_split { area.split_right(area.w * 0.56, 8.0) } else { (area, area) };
+        if is_split { area.split_right(area.w * CHAIN_SHARE, 8.0) } else { (area, area) };
     let (mut ends, below) = draw_chain(scene, board, &chain, column);
     if dependents.is_empty() {
         return ends;
@@ -80,7 +90,7 @@ pub fn draw(scene: &mut Scene, board: &Board, area: Area, is_narrow: bool) -> En
 /// Draws the owner above the subject. Returns the wires' ends, and the area below the cards.
 fn draw_chain(scene: &mut Scene, board: &Board, chain: &[Drawn<'_>], area: Area) -> (Ends, Area) {
     let is_decided = super::mode_of(board) == super::Mode::Decided;
-    let (padding, spacing) = if area.h >= 245.0 { (5.0, 17.0) } else { (3.0, 13.0) };
+    let (padding, spacing) = if area.h >= ROOMY_FROM_H { (5.0, 17.0) } else { (3.0, 13.0) };
 
     let mut ends = Ends::default();
     let mut rest = area;
@@ -104,11 +114,12 @@ fn draw_chain(scene: &mut Scene, board: &Board, chain: &[Drawn<'_>], area: Area)
         };
         scene.object(item, card, PANEL_RADIUS, &mut |painter, area| {
             painter.panel(area, look);
-            draw_card(painter, area.padded(10.0, padding), (item, object), notes);
+            draw_card(painter, area.padded(CARD_PADDING, padding), (item, object), notes);
         });
 
         if is_subject {
-            (ends.subject, ends.has_event) = (Some(card), !object.notes.is_empty());
+            ends.subject = Some(card);
+            ends.has_event = !object.notes.is_empty();
         } else {
             let x = card.center_x();
             scene.painter().arrow(&[(x, card.bottom() + 1.0), (x, below.y - 1.0)], Look::Normal);
@@ -119,7 +130,7 @@ fn draw_chain(scene: &mut Scene, board: &Board, chain: &[Drawn<'_>], area: Area)
 
 fn draw_card(painter: &mut Painter, area: Area, (item, object): Drawn<'_>, notes: &[String]) {
     let (name, mut rest) = area.split_top(NAME_H, 0.0);
-    painter.kind_and_name((name.x, name.center_y()), name.w, &object.kind, &item.label);
+    painter.kind_and_name(name.left_center(), name.w, &object.kind, &item.label);
 
     if !notes.is_empty() {
         let (line, below) = rest.split_top(NOTE_H, 0.0);
@@ -128,7 +139,8 @@ fn draw_card(painter: &mut Painter, area: Area, (item, object): Drawn<'_>, notes
     }
 
     let Some(replicas) = object.replicas else { return };
-    let (count, y) = (replicas.to_string(), rest.center_y());
+    let count = replicas.to_string();
+    let y = rest.center_y();
     let (field, rest) = rest.split_left(width_of("replicas", T12), 6.0);
     let (value, slider) = rest.split_right(width_of(&count, T20.bold()).max(16.0), 6.0);
     painter.label((field.x, y), field.w, "replicas", T12.quiet());
@@ -143,23 +155,23 @@ fn draw_card(painter: &mut Painter, area: Area, (item, object): Drawn<'_>, notes
 
 fn draw_note(painter: &mut Painter, line: Area, notes: &[String], style: TextStyle) {
     let notes: Vec<&str> = notes.iter().map(String::as_str).collect();
-    painter.first_label((line.x, line.center_y()), line.w, &notes, style);
+    painter.first_label(line.left_center(), line.w, &notes, style);
 }
 
 /// Joins the subject to the objects below it.
 fn draw_bracket(painter: &mut Painter, subject: Area, below: Area, dependents: &[Drawn<'_>]) {
     // The garbage collector's writes, for one, needn't belong to the object that triggered them.
-    if dependents
-        .iter()
-        .any(|(item, _)| !matches!(item.kind, Kind::Pod | Kind::ReplicaSet | Kind::Job))
-    {
+    let is_owned =
+        |(item, _): &Drawn<'_>| matches!(item.kind, Kind::Pod | Kind::ReplicaSet | Kind::Job);
+    if !dependents.iter().all(is_owned) {
         return;
     }
 
     let (x, y) = (subject.center_x(), below.y - 1.0);
-    let (left, right) = (below.x + 2.0, below.right() - 2.0);
+    let left = below.x + 2.0;
+    let right = below.right() - 2.0;
     painter.down(x, subject.bottom() + 1.0, y, "stem");
-    painter.line(&[(left, y + 6.0), (left, y), (right, y), (right, y + 6.0)], "stem");
+    painter.line(&[(left, y + BRACKET_H), (left, y), (right, y), (right, y + BRACKET_H)], "stem");
 }
 
 /// Draws as many objects as fit, the written ones first, and returns their places. While all Pods
@@ -176,11 +188,11 @@ fn draw_dependents(
     let letters = all.iter().map(|(item, _)| item.label.chars().count()).max().unwrap_or(0);
     let widest = letters as f64 * width_of("0", T12.bold());
     let columns = if are_pods {
-        count_fitting(area.w, widest + 37.0, GAP).clamp(1, all.len().min(2))
+        count_fitting(area.w, widest + PILL_FRAME_W, GAP).clamp(1, all.len().min(2))
     } else {
         1
     };
-    let height_min = if are_pods { 21.0 } else { 36.0 };
+    let height_min = if are_pods { POD_H_MIN } else { CARD_H_MIN };
 
     let unsent = of_kind(board, Kind::ApiServer).next().map_or("", |item| &item.state.note);
     let capacity = |area: Area| count_fitting(area.h, height_min, GAP).max(1) * columns;
@@ -190,12 +202,8 @@ fn draw_dependents(
     if is_partial {
         let counted = t!("loop-more-objects", count = all.len() - shown.len());
         let text = if unsent.is_empty() { &counted } else { unsent };
-        scene.painter().label(
-            (caption.center_x(), caption.y + 9.0),
-            caption.w,
-            text,
-            T12.quiet().centered(),
-        );
+        let at = (caption.center_x(), caption.y + 9.0);
+        scene.painter().label(at, caption.w, text, T12.quiet().centered());
     }
 
     let slot = |(item, _): &Drawn<'_>| {
@@ -213,17 +221,28 @@ fn draw_dependents(
     }
 
     let rows = slots.iter().max().map_or(1, |last| last / columns + 1);
+
     // A taller pill has a second line, and a larger font in which its name may not fit.
-    let is_tight = are_pods && widest * 13.0 / 12.0 + 44.0 > (area.w + GAP) / columns as f64 - GAP;
-    let height = ((area.h + GAP) / rows as f64 - GAP).min(if is_tight { 35.0 } else { 46.0 });
+    let is_tight = are_pods
+        && widest * T13.size() / T12.size() + STATUS_PILL_FRAME_W
+            > (area.w + GAP) / columns as f64 - GAP;
+    let height = ((area.h + GAP) / rows as f64 - GAP).min(if is_tight {
+        STATUS_PILL_H - 1.0
+    } else {
+        CELL_H_MAX
+    });
+
+    // The slots fill the grid from the bottom, next to the write's arrow.
     let (grid, _) = area.split_bottom(rows as f64 * (height + GAP) - GAP, 0.0);
     let rows = grid.rows(&vec![1.0; rows], GAP).into_iter().rev();
     let cells: Vec<Area> = rows.flat_map(|row| row.columns(&vec![1.0; columns], GAP)).collect();
     let cells: Vec<Area> = slots.into_iter().map(|slot| cells[slot]).collect();
 
+    let is_decided = super::mode_of(board) == super::Mode::Decided;
     for (&(item, object), &cell) in shown.iter().zip(&cells) {
         let draw = |scene: &mut Scene| draw_dependent(scene, (item, object), cell);
-        match object.write.filter(|_| super::mode_of(board) == super::Mode::Decided) {
+        let write = if is_decided { object.write } else { None };
+        match write {
             Some(Verb::Create) => scene.result_at_step(step::WRITTEN, draw),
             Some(_) => scene.at_step(step::WRITTEN, draw),
             None => draw(scene),
@@ -238,7 +257,7 @@ fn draw_dependents(
 fn draw_gap(painter: &mut Painter, area: Area) {
     let style = T12.bold().centered().ink(Ink::Failed);
     painter.rounded(area, area.h / 2.0, "shape-panel is-absent");
-    painter.label((area.center_x(), area.center_y()), area.w, t!("loop-missing-pod"), style);
+    painter.label(area.center(), area.w, t!("loop-missing-pod"), style);
 }
 
 fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {
@@ -251,27 +270,20 @@ fn draw_dependent(scene: &mut Scene, (item, object): Drawn<'_>, area: Area) {
 
     if item.kind == Kind::Pod {
         let detail = object.notes.last().map(String::as_str);
-        return scene.pod(
-            item,
-            area,
-            PillStyle { look, detail, is_background: false, keeps_knob: true },
-        );
+        let style = PillStyle { look, detail, is_background: false, keeps_knob: true };
+        return scene.pod(item, area, style);
     }
 
     let look = look.unwrap_or_default();
     scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
         painter.panel(area, look);
-        let note_h = if object.notes.is_empty() || area.h < 36.0 { 0.0 } else { NOTE_H };
+        let note_h = if object.notes.is_empty() || area.h < CARD_H_MIN { 0.0 } else { NOTE_H };
         let (note, name) =
-            area.inset(10.0).centered(area.w, 18.0 + note_h).split_bottom(note_h, 0.0);
-        painter.kind_and_name((name.x, name.center_y()), name.w, &object.kind, &item.label);
+            area.inset(CARD_PADDING).centered(area.w, 18.0 + note_h).split_bottom(note_h, 0.0);
+        painter.kind_and_name(name.left_center(), name.w, &object.kind, &item.label);
         if note_h > 0.0 {
-            draw_note(
-                painter,
-                note,
-                &object.notes,
-                T12.bold_if(object.write.is_some()).ink(look.ink()),
-            );
+            let style = T12.bold_if(object.write.is_some()).ink(look.ink());
+            draw_note(painter, note, &object.notes, style);
         }
     });
 }

@@ -11,17 +11,30 @@ use crate::area::Area;
 use crate::board::Board;
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
+use crate::shapes::INNER_RADIUS;
 use crate::style::{Ink, T12, T13, T15, T18, T20, TextStyle};
 use crate::text::{fitting_style, width_of};
 
-const COLUMNS: usize = 5;
+/// The columns' shares of the width. The last is wider, because its caption has nowhere else to go.
+const WIDTHS: [f64; 5] = [1.0, 1.0, 1.0, 1.0, 1.45];
+const COLUMNS: usize = WIDTHS.len();
 /// The width of the bars before the first column.
 const LEAD_W: f64 = 10.0;
 /// The indent of a key below the prefix.
 const INDENT: f64 = 20.0;
 const ROW_H_MAX: f64 = 50.0;
+const BAR_H_MAX: f64 = 26.0;
+const BAR_RADIUS: f64 = 4.0;
 /// The width that the dot at the start of a value takes.
 const DOT_W: f64 = 17.0;
+/// The distance of that dot's center from the start of its bar.
+const DOT_X: f64 = 9.0;
+/// From this width, the keys are indented as a tree.
+const TREE_FROM_W: f64 = 130.0;
+/// From these heights, a key has larger text, and its folder above it.
+const LARGE_KEY_FROM_H: f64 = 36.0;
+const FOLDER_FROM_H: f64 = 27.0;
+const LARGE_VALUE_FROM_W: f64 = 72.0;
 
 /// Where the rows and columns are.
 pub struct Grid {
@@ -36,13 +49,20 @@ pub struct Grid {
 impl Grid {
     /// Divides an area. Fewer than five revisions take the last columns.
     pub(super) fn new(area: Area, edge_y: f64, parts: &Parts<'_>) -> Grid {
-        let (header, below) = area.split_top((area.h * 0.14).clamp(22.0, 32.0), 2.0);
-        let keys_w = (area.w * 0.29).clamp(122.0, 200.0);
+        const HEADER_SHARE: f64 = 0.14;
+        const HEADER_H_MIN: f64 = 22.0;
+        const HEADER_H_MAX: f64 = 32.0;
+        const KEYS_SHARE: f64 = 0.29;
+        const KEYS_W_MIN: f64 = 122.0;
+        const KEYS_W_MAX: f64 = 200.0;
+
+        let (header, below) =
+            area.split_top((area.h * HEADER_SHARE).clamp(HEADER_H_MIN, HEADER_H_MAX), 2.0);
+        let keys_w = (area.w * KEYS_SHARE).clamp(KEYS_W_MIN, KEYS_W_MAX);
         let (keys, _) = below.split_left(keys_w, 0.0);
 
-        // The last column is wider, because its caption has nowhere else to go.
         let (_, cells) = area.split_left(keys_w, LEAD_W);
-        let mut columns = cells.columns(&[1.0, 1.0, 1.0, 1.0, 1.45], 0.0);
+        let mut columns = cells.columns(&WIDTHS, 0.0);
         columns.drain(..COLUMNS - parts.revisions.len().clamp(1, COLUMNS));
 
         let row_h = (keys.h / parts.rows.len().max(1) as f64).min(ROW_H_MAX);
@@ -61,7 +81,7 @@ impl Grid {
     /// Returns the bar of a row between two x coordinates.
     fn bar(&self, row: &Row, left: f64, right: f64) -> Area {
         let row = Area { x: left, w: right - left, ..self.row(row) };
-        row.centered(row.w, (self.row_h - 6.0).min(26.0))
+        row.centered(row.w, (self.row_h - 6.0).min(BAR_H_MAX))
     }
 
     /// Draws the grid.
@@ -98,12 +118,8 @@ impl Grid {
 
     fn draw_prefix(&self, scene: &mut Scene, item: &Rc<Item>) {
         let space = Area { w: self.columns[0].x - self.header.x, ..self.header };
-        let size = fitting_style(
-            &item.label,
-            space.w - 6.0,
-            &[T18.bold(), T15.bold(), T13.bold(), T12.bold()],
-        );
-        let style = size.ink(Ink::OnSteel);
+        let sizes = [T18.bold(), T15.bold(), T13.bold(), T12.bold()];
+        let style = fitting_style(&item.label, space.w - 6.0, &sizes).ink(Ink::OnSteel);
         let area = Area { w: (width_of(&item.label, style) + 6.0).min(space.w), ..space };
 
         // The end of a long prefix names the resource.
@@ -115,13 +131,10 @@ impl Grid {
             }
         });
 
-        let (at, free_w) = ((space.right() - 2.0, space.center_y()), space.w - area.w - 12.0);
-        scene.painter().label_if_fits(
-            at,
-            free_w,
-            t!("drawing-etcd-revision"),
-            T12.right().ink(Ink::OnSteelQuiet),
-        );
+        let at = (space.right() - 2.0, space.center_y());
+        let free_w = space.w - area.w - 12.0;
+        let style = T12.right().ink(Ink::OnSteelQuiet);
+        scene.painter().label_if_fits(at, free_w, t!("drawing-etcd-revision"), style);
     }
 
     fn draw_revision(&self, scene: &mut Scene, item: &Rc<Item>, revision: &Revision) {
@@ -130,39 +143,40 @@ impl Grid {
         let below = column.below(header.bottom());
 
         if revision.is_shown {
-            scene
-                .painter()
-                .at_step(COMMIT_STEP, |painter| painter.rounded(column, 9.0, "shown-revision"));
+            scene.painter().at_step(COMMIT_STEP, |painter| {
+                painter.rounded(column, INNER_RADIUS, "shown-revision")
+            });
         } else {
             scene.painter().down(below.center_x(), below.y, self.edge_y, "revision-line");
         }
         if revision.follows_gap {
+            // Two slashes mark the revisions that are skipped.
             let (x, y) = (n(header.x - 4.0), n(header.center_y() + 7.0));
             scene.painter().path(format!("M{x} {y}l4-14m0 14l4-14"), "key-tree");
         }
 
-        let (sizes, color): (&[TextStyle], _) = match revision.is_shown {
-            true => (&[T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()], Ink::OnSteel),
-            false => (&[T15, T13, T12], Ink::OnSteelQuiet),
+        let (sizes, color): (&[TextStyle], _) = if revision.is_shown {
+            (&[T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()], Ink::OnSteel)
+        } else {
+            (&[T15, T13, T12], Ink::OnSteelQuiet)
         };
         let style = fitting_style(&item.label, header.w - 12.0, sizes).centered().ink(color);
         scene.object(item, header, 8.0, &mut |painter, area| {
-            painter.label((area.center_x(), area.center_y()), area.w, &item.label, style);
+            painter.label(area.center(), area.w, &item.label, style);
         });
     }
 
     fn draw_key(&self, scene: &mut Scene, item: &Rc<Item>, row: &Row) {
-        let indent = if self.keys.w >= 130.0 { INDENT } else { 0.0 };
+        let indent = if self.keys.w >= TREE_FROM_W { INDENT } else { 0.0 };
         let (branch, area) = self.row(row).split_left(indent, 0.0);
         if indent > 0.0 {
             let (x, y) = (branch.x + 8.0, branch.center_y());
-            scene
-                .painter()
-                .line(&[(x, self.keys.y), (x, y), (branch.right() - 2.0, y)], "key-tree");
+            let points = [(x, self.keys.y), (x, y), (branch.right() - 2.0, y)];
+            scene.painter().line(&points, "key-tree");
         }
 
         let folders: Vec<&str> = row.folders.iter().map(String::as_str).collect();
-        let sizes: &[TextStyle] = if area.h >= 36.0 {
+        let sizes: &[TextStyle] = if area.h >= LARGE_KEY_FROM_H {
             &[T15.bold(), T13.bold(), T12.bold()]
         } else {
             &[T13.bold(), T12.bold()]
@@ -171,8 +185,9 @@ impl Grid {
         let offset = (area.h * 0.2).clamp(6.5, 8.5);
 
         scene.object(item, area, 6.0, &mut |painter, area| {
-            let (y, w) = (area.center_y(), area.w - 2.0);
-            let has_folder = area.h >= 27.0
+            let y = area.center_y();
+            let w = area.w - 2.0;
+            let has_folder = area.h >= FOLDER_FROM_H
                 && painter.first_label((2.0, y - offset), w, &folders, T12.ink(Ink::OnSteelQuiet));
             painter.name((2.0, if has_folder { y + offset } else { y }), w, &item.label, style);
         });
@@ -181,7 +196,8 @@ impl Grid {
     /// Draws a dark bar wherever the key exists. The drawn writes cover parts of it.
     fn draw_other_versions(&self, painter: &mut Painter, row: &Row) {
         let lead = (self.columns[0].x - LEAD_W, self.columns[0].x);
-        let spans = [lead].into_iter().chain(self.columns.iter().map(|it| (it.x, it.right())));
+        let spans =
+            [lead].into_iter().chain(self.columns.iter().map(|column| (column.x, column.right())));
 
         let mut bars: Vec<(f64, f64)> = Vec::new();
         for ((left, right), _) in spans.zip(&row.exists).filter(|(_, exists)| **exists) {
@@ -191,7 +207,7 @@ impl Grid {
             }
         }
         for (left, right) in bars {
-            painter.rounded(self.bar(row, left, right - 2.0), 4.0, "steel-part");
+            painter.rounded(self.bar(row, left, right - 2.0), BAR_RADIUS, "steel-part");
         }
     }
 
@@ -208,64 +224,66 @@ impl Grid {
         let last = self.column(value.column + value.span.max(1) - 1);
         let captions: Vec<&str> = value.captions.iter().map(String::as_str).collect();
 
-        let size = if first.w >= 72.0 { T13.bold() } else { T12.bold() };
+        let size = if first.w >= LARGE_VALUE_FROM_W { T13.bold() } else { T12.bold() };
         let fitting = |w: f64| captions.iter().position(|caption| width_of(caption, size) <= w);
 
-        // The dot is on the revision's line, if an earlier version leads up to it and the caption fits.
+        // The dot is on the revision's line, if an earlier version leads up to it and the caption
+        // fits.
         let whole = self.bar(row, first.x + 1.0, last.right() - 2.0);
-        let from_line = self.bar(row, first.center_x() - 9.0, whole.right());
+        let from_line = self.bar(row, first.center_x() - DOT_X, whole.right());
         let has_space = fitting(from_line.w - DOT_W - 3.0) == fitting(whole.w - 4.0);
         let follows_dark_bar = row.exists[usize::from(value.column)] && free_from < first.x - 1.0;
         let is_on_line = has_space && value.span > 0 && follows_dark_bar;
         let bar = if is_on_line { from_line } else { whole };
 
-        let on_bar = fitting(bar.w - DOT_W - 3.0).filter(|_| value.span > 0);
-        let without_dot = fitting(bar.w - 4.0).filter(|_| value.span > 0);
+        // The caption goes after the dot, or else takes the dot's place, or else goes before the
+        // bar.
+        let is_deletion = value.span == 0;
+        let on_bar = if is_deletion { None } else { fitting(bar.w - DOT_W - 3.0) };
+        let without_dot = if is_deletion { None } else { fitting(bar.w - 4.0) };
         let before = fitting(first.x - free_from - 8.0);
 
-        scene.object(item, bar, 4.0, &mut |painter, area| {
-            let y = area.center_y();
-            if value.span == 0 {
-                let x = first.w / 2.0 - 1.0;
-                painter.rounded(Area { x: -6.0, w: x + 6.0, ..area }, 0.0, "steel-part");
-                painter.circle(x, y, area.h / 2.0, fill_of(is_shown));
-                return painter.glyph_as(
-                    "h-remove",
-                    x - 8.0,
-                    y - 8.0,
-                    (16.0, 16.0),
-                    "line-icon on-lamp",
-                );
+        scene.object(item, bar, BAR_RADIUS, &mut |painter, area| {
+            if is_deletion {
+                return draw_deletion(painter, area, first.w / 2.0 - 1.0, is_shown);
             }
 
-            painter.rounded(area, 4.0, fill_of(is_shown));
-            match (on_bar, without_dot) {
-                (None, Some(index)) => {
-                    painter.label(
-                        (area.center_x(), y),
-                        area.w,
-                        captions[index],
-                        size.centered().ink(Ink::OnLamp),
-                    );
-                }
-                _ => {
-                    painter.circle(9.0, y, 4.0, Ink::OnLamp.class());
-                    let caption = on_bar.map(|index| captions[index]);
-                    painter.first_label(
-                        (DOT_W, y),
-                        area.w,
-                        caption.as_slice(),
-                        size.ink(Ink::OnLamp),
-                    );
-                }
+            painter.rounded(area, BAR_RADIUS, fill_of(is_shown));
+            let style = size.ink(Ink::OnLamp);
+            if let (None, Some(index)) = (on_bar, without_dot) {
+                return painter.label(area.center(), area.w, captions[index], style.centered());
             }
+
+            let y = area.center_y();
+            let caption = on_bar.map(|index| captions[index]);
+            painter.circle(DOT_X, y, 4.0, Ink::OnLamp.class());
+            painter.first_label((DOT_W, y), area.w, caption.as_slice(), style);
         });
 
-        if let Some(index) = before.filter(|_| without_dot.is_none()) {
+        if without_dot.is_none()
+            && let Some(index) = before
+        {
             let style = size.right().ink(Ink::OnSteel);
             scene.painter().label((first.x - 5.0, bar.center_y()), first.x, captions[index], style);
         }
     }
+}
+
+/// Draws a cross at `x`, and extends the key's dark bar up to it.
+fn draw_deletion(painter: &mut Painter, bar: Area, x: f64, is_shown: bool) {
+    const OVERLAP: f64 = 6.0;
+    const CROSS: f64 = 16.0;
+
+    let y = bar.center_y();
+    painter.rounded(Area { x: -OVERLAP, w: x + OVERLAP, ..bar }, 0.0, "steel-part");
+    painter.circle(x, y, bar.h / 2.0, fill_of(is_shown));
+    painter.glyph_as(
+        "h-remove",
+        x - CROSS / 2.0,
+        y - CROSS / 2.0,
+        (CROSS, CROSS),
+        "line-icon on-lamp",
+    );
 }
 
 fn fill_of(is_shown: bool) -> &'static str {

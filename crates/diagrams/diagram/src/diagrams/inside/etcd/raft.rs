@@ -11,23 +11,41 @@ use crate::area::{Area, Point};
 use crate::diagrams::inside::wrapped::{draw_lines, height_of, wrap};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Badge, Steel};
+use crate::shapes::{Badge, STEEL_HEAD, Steel};
 use crate::style::{Ink, T12, T13, T14, T15, T20, T24};
 use crate::text::fitting_style;
 
 /// The height of a member's role.
 const ROLE_H: f64 = 17.0;
+/// The radius of a member: its limits, and the most as a share of the panel's width.
+const RADIUS_MIN: f64 = 28.0;
 const RADIUS_MAX: f64 = 40.0;
+const RADIUS_SHARE: f64 = 0.17;
+const LARGE_NAME_FROM_RADIUS: f64 = 34.0;
+/// The least width of a member with its role.
+const CELL_W_MIN: f64 = 76.0;
+/// The size of a member that is a row.
+const ROW_W: f64 = 104.0;
+const ROW_H: f64 = 30.0;
 /// The length of the wire from the trunk to a row.
 const BRANCH_W: f64 = 18.0;
 const SWITCH_W: f64 = 38.0;
 const SWITCH_H: f64 = 21.0;
 /// The most followers that are drawn as circles. More are rows.
 const CIRCLES_MAX: usize = 2;
+/// The least width of the panel, with circles and with rows.
+const CIRCLES_PANEL_W: f64 = 200.0;
+const ROWS_PANEL_W: f64 = 228.0;
+const COUNT_H: f64 = 46.0;
+/// How far a message and its answer are from the middle of their link, and their labels from them.
+const MESSAGE_OFFSET: f64 = 7.0;
+const LABEL_OFFSET: f64 = 13.0;
+/// How far before the first member a write without a quorum stops.
+const REFUSAL_GAP: f64 = 18.0;
 
 /// Returns the least width of the panel for a number of members.
 pub fn width_min(members: usize) -> f64 {
-    if members <= CIRCLES_MAX + 1 { 200.0 } else { 228.0 }
+    if members <= CIRCLES_MAX + 1 { CIRCLES_PANEL_W } else { ROWS_PANEL_W }
 }
 
 /// Draws the members in a panel. Returns the x at which a write enters it from below.
@@ -41,7 +59,9 @@ pub(super) fn draw(
 ) -> f64 {
     scene.painter().steel_well(panel);
     let inside = panel.padded(6.0, 4.0);
-    let radius = (inside.h / 4.0 - ROLE_H / 2.0 - 2.0).min(inside.w * 0.17).clamp(28.0, RADIUS_MAX);
+    let radius = (inside.h / 4.0 - ROLE_H / 2.0 - 2.0)
+        .min(inside.w * RADIUS_SHARE)
+        .clamp(RADIUS_MIN, RADIUS_MAX);
 
     // Without a leader on the API server's side, the first member on that side gets the request.
     let mut members = parts.members.clone();
@@ -51,11 +71,12 @@ pub(super) fn draw(
 
     let has_circles = others.len() <= CIRCLES_MAX;
     let cell =
-        Area { w: (2.0 * radius + 14.0).max(76.0), h: 2.0 * radius + ROLE_H + 2.0, ..inside };
-    let (column, left) = inside.split_right(
-        if has_circles { cell.w } else { 104.0 },
-        if has_circles { 0.0 } else { BRANCH_W + 2.0 },
-    );
+        Area { w: (2.0 * radius + 14.0).max(CELL_W_MIN), h: 2.0 * radius + ROLE_H + 2.0, ..inside };
+    let (column, left) = if has_circles {
+        inside.split_right(cell.w, 0.0)
+    } else {
+        inside.split_right(ROW_W, BRANCH_W + 2.0)
+    };
     let center = (cell.center_x(), cell.bottom() - radius - 1.0);
     let is_led = contact.is_leader && contact.is_reachable();
 
@@ -71,26 +92,25 @@ pub(super) fn draw(
             (area, End { center: (area.center_x(), y), radius })
         } else {
             let row = column.rows(&vec![1.0; others.len()], 3.0)[index];
-            let area = row.centered(row.w, 30.0);
-            (area, End { center: (area.x, area.center_y()), radius: 0.0 })
+            let area = row.centered(row.w, ROW_H);
+            (area, End { center: area.left_center(), radius: 0.0 })
         };
 
         if is_led && !has_circles {
-            draw_branch(
-                scene.painter(),
-                (center.0 + radius + 4.0, center.1),
-                target.center,
-                *member,
-            );
+            let start = (center.0 + radius + 4.0, center.1);
+            draw_branch(scene.painter(), start, target.center, *member);
         } else if is_led {
             // The lower link starts lower, to keep clear of the upper one's messages.
             let drop = if is_first { 0.0 } else { radius * 0.5 };
             let source = End { center: (center.0, center.1 + drop), radius: radius - drop * 0.3 };
             draw_link(scene.painter(), source, target, *member, contact.has_stored);
         }
-        scene.object(item, area, 10.0, &mut |painter, area| match has_circles {
-            true => draw_circle(painter, item, *member, area, radius, is_first, spacing),
-            false => draw_row(painter, item, *member, area),
+        scene.object(item, area, 10.0, &mut |painter, area| {
+            if has_circles {
+                draw_circle(painter, item, *member, area, radius, is_first, spacing)
+            } else {
+                draw_row(painter, item, *member, area)
+            }
         });
     }
     scene.object(first, cell, 10.0, &mut |painter, area| {
@@ -103,10 +123,8 @@ pub(super) fn draw(
         draw_entry(scene.painter(), (x, panel.bottom()), cell.bottom() - 4.0, is_met);
     }
 
-    let (count, _) = left
-        .split_left(if has_entry { x + 12.0 - left.x } else { 6.0 }, 0.0)
-        .1
-        .split_bottom(46.0, 0.0);
+    let (_, beside_entry) = left.split_left(if has_entry { x + 12.0 - left.x } else { 6.0 }, 0.0);
+    let (count, _) = beside_entry.split_bottom(COUNT_H, 0.0);
     draw_count(scene, quorum, count, is_met);
     x
 }
@@ -122,14 +140,16 @@ struct End {
 fn draw_link(painter: &mut Painter, from: End, to: End, member: Member, is_commit: bool) {
     let (dx, dy) = (to.center.0 - from.center.0, to.center.1 - from.center.1);
     let length = dx.hypot(dy);
-    let (along_x, along_y) = (dx / length, dy / length);
+    let along_x = dx / length;
+    let along_y = dy / length;
     let point = |distance: f64, aside: f64| {
         (
             from.center.0 + along_x * distance - along_y * aside,
             from.center.1 + along_y * distance + along_x * aside,
         )
     };
-    let (start, end) = (from.radius + 6.0, length - to.radius - 3.0);
+    let start = from.radius + 6.0;
+    let end = length - to.radius - 3.0;
 
     if !member.is_reachable() {
         return painter.line(&[point(start, 0.0), point(end, 0.0)], "wire is-absent steel-idle");
@@ -139,27 +159,31 @@ fn draw_link(painter: &mut Painter, from: End, to: End, member: Member, is_commi
     }
 
     let has_answer = member.has_stored;
-    let aside = if has_answer { 7.0 } else { 0.0 };
+    let aside = if has_answer { MESSAGE_OFFSET } else { 0.0 };
     let label = |painter: &mut Painter, aside: f64, text: &str, color: Steel| {
         let style = T12.bold().centered().ink(color.ink());
         if dy.abs() < 1.0 {
-            painter.label_if_fits(
-                point((start + end) / 2.0, aside),
-                end - start - 14.0,
-                text,
-                style,
-            );
+            let middle = point((start + end) / 2.0, aside);
+            painter.label_if_fits(middle, end - start - 14.0, text, style);
         }
     };
 
     painter.at_step(APPEND_STEP, |painter| {
-        painter.pointed(&[point(start, -aside), point(end, -aside)], 9.0, Steel::Active.class());
-        label(painter, -aside - 13.0, t!("drawing-etcd-append"), Steel::Active);
+        painter.pointed(
+            &[point(start, -aside), point(end, -aside)],
+            STEEL_HEAD,
+            Steel::Active.class(),
+        );
+        label(painter, -aside - LABEL_OFFSET, t!("drawing-etcd-append"), Steel::Active);
     });
     if has_answer {
         painter.at_step(STORED_STEP, |painter| {
-            painter.pointed(&[point(end, aside), point(start, aside)], 9.0, Steel::Passed.class());
-            label(painter, aside + 13.0, t!("drawing-etcd-stored"), Steel::Passed);
+            painter.pointed(
+                &[point(end, aside), point(start, aside)],
+                STEEL_HEAD,
+                Steel::Passed.class(),
+            );
+            label(painter, aside + LABEL_OFFSET, t!("drawing-etcd-stored"), Steel::Passed);
         });
     }
 }
@@ -169,8 +193,9 @@ fn draw_branch(painter: &mut Painter, from: Point, to: Point, member: Member) {
     let trunk = to.0 - BRANCH_W;
     let points = [from, (trunk, from.1), (trunk, to.1), to];
     if member.has_stored {
-        painter
-            .at_step(APPEND_STEP, |painter| painter.pointed(&points, 9.0, Steel::Active.class()));
+        painter.at_step(APPEND_STEP, |painter| {
+            painter.pointed(&points, STEEL_HEAD, Steel::Active.class())
+        });
     } else if member.is_reachable() {
         painter.steel_wire(&points, Steel::Idle);
     }
@@ -178,11 +203,12 @@ fn draw_branch(painter: &mut Painter, from: Point, to: Point, member: Member) {
 
 /// Draws the write's way up to the first member, or to a cross if there is no quorum.
 fn draw_entry(painter: &mut Painter, (x, bottom): Point, top: f64, has_quorum: bool) {
-    painter.at_step(WRITE_STEP, |painter| match has_quorum {
-        true => painter.pointed(&[(x, bottom), (x, top)], 14.0, "bold flush steel-active"),
-        false => {
-            painter.line(&[(x, bottom), (x, top + 18.0)], "wire bold flush steel-active");
-            painter.badge((x, top + 18.0), 12.0, Badge::Refused);
+    painter.at_step(WRITE_STEP, |painter| {
+        if has_quorum {
+            painter.pointed(&[(x, bottom), (x, top)], 14.0, "bold flush steel-active")
+        } else {
+            painter.line(&[(x, bottom), (x, top + REFUSAL_GAP)], "wire bold flush steel-active");
+            painter.badge((x, top + REFUSAL_GAP), 12.0, Badge::Refused);
         }
     });
 }
@@ -221,14 +247,11 @@ fn draw_circle(
 ) {
     let (role, rest) =
         if has_role_above { area.split_top(ROLE_H, 0.0) } else { area.split_bottom(ROLE_H, 0.0) };
-    let (x, y) = (rest.center_x(), rest.center_y());
+    let (x, y) = rest.center();
     painter.circle(x, y, radius - 1.0, outline_of(member));
 
-    let style = if radius >= 34.0 {
-        T14.bold().centered().ink(Ink::OnSteel)
-    } else {
-        T12.bold().centered().ink(Ink::OnSteel)
-    };
+    let size = if radius >= LARGE_NAME_FROM_RADIUS { T14 } else { T12 };
+    let style = size.bold().centered().ink(Ink::OnSteel);
     painter.label((x, y - radius * 0.32), 2.0 * radius - 8.0, &item.label, style);
     draw_switch(painter, item, member, (x, y + radius * 0.32));
     if member.has_stored {
@@ -262,8 +285,9 @@ fn draw_row(painter: &mut Painter, item: &Item, member: Member, area: Area) {
 fn draw_switch(painter: &mut Painter, item: &Item, member: Member, (x, y): Point) {
     // The member may be drawn as it was at an earlier write, but its switch acts on the present.
     let handle = item.handle(HandleKind::Power);
-    let is_on =
-        handle.map_or(member.is_running, |it| matches!(it.effect, Effect::Fault(Fault::Unplug(_))));
+    let is_on = handle.map_or(member.is_running, |handle| {
+        matches!(handle.effect, Effect::Fault(Fault::Unplug(_)))
+    });
 
     let area = Area { x: x - SWITCH_W / 2.0, y: y - SWITCH_H / 2.0, w: SWITCH_W, h: SWITCH_H };
     painter.small_switch(area, is_on, handle);

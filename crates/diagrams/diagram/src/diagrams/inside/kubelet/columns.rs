@@ -10,7 +10,12 @@ use crate::area::{Area, count_fitting};
 use crate::diagrams::area::children;
 
 /// The number of steps that aren't containers.
-const FIXED: usize = 2;
+pub const FIXED: usize = 2;
+/// One column for a container, and one for those that are folded.
+const CONTAINER_COLUMNS_MIN: usize = 2;
+/// The widths of such a step and of a container, in a roomy pane and in a small one.
+const ROOMY_WIDTHS: (f64, f64) = (76.0, 88.0);
+const WIDTHS: (f64, f64) = (56.0, 66.0);
 
 /// A step above what it creates, or several folded containers.
 pub struct Column<'a> {
@@ -38,8 +43,9 @@ pub fn arrange<'a>(drawing: &Drawing<'a>, area: Area) -> Vec<Column<'a>> {
     let mut columns: Vec<Column<'a>> = steps.filter_map(column).collect();
     base::sort::by_key(&mut columns, |column| column.item.map(|item| item.rank));
 
-    let (fixed_w, container_w) = if drawing.is_roomy { (76.0, 88.0) } else { (56.0, 66.0) };
-    let capacity = count_fitting(area.w - FIXED as f64 * fixed_w, container_w, 0.0).max(2);
+    let (fixed_w, container_w) = if drawing.is_roomy { ROOMY_WIDTHS } else { WIDTHS };
+    let capacity =
+        count_fitting(area.w - FIXED as f64 * fixed_w, container_w, 0.0).max(CONTAINER_COLUMNS_MIN);
     if columns.len() > FIXED + capacity {
         let containers = columns.split_off(FIXED);
         columns.extend(fold(containers, capacity - 1));
@@ -69,8 +75,8 @@ fn is_working(step: &Step) -> bool {
     has(step, |progress| matches!(progress, Progress::Working(_)))
 }
 
-/// Keeps the `count` most important containers, failing ones first. One column stands for the others,
-/// and fails if any of them does.
+/// Keeps the `count` most important containers, failing ones first. One column stands for the
+/// others, and fails if any of them does.
 fn fold(containers: Vec<Column<'_>>, count: usize) -> Vec<Column<'_>> {
     let mut order: Vec<usize> = (0..containers.len()).collect();
     base::sort::by_key(&mut order, |index| {
@@ -90,6 +96,7 @@ fn fold(containers: Vec<Column<'_>>, count: usize) -> Vec<Column<'_>> {
         all.find(|progress| *progress != Progress::Done).unwrap_or(Progress::Done)
     };
 
+    // Containers that still wait come after those that are drawn, and all others before them.
     let place = match progress {
         Progress::Waiting => hidden.iter().max().copied(),
         _ => hidden.iter().min().copied(),

@@ -11,14 +11,20 @@ use crate::area::Area;
 use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Look, short_status, small_button_width};
+use crate::shapes::{INNER_RADIUS, Look, THIN_HEAD, short_status, small_button_width};
 use crate::style::{Ink, T12, T13, T15};
-use crate::text::width_of;
+use crate::text::{ROUNDING, fitting_style, width_of};
 
 const CONTAINER_W_MAX: f64 = 150.0;
 const BUTTON_H: f64 = 24.0;
 const RUNTIME: &str = "containerd";
 const RUNTIME_H: f64 = 20.0;
+/// The heights from which a container has its Crash button, and a third line.
+const BUTTON_FROM_H: f64 = 58.0;
+const NOTE_FROM_H: f64 = 50.0;
+const LINE_H: f64 = 19.0;
+const MARK: f64 = 14.0;
+const LARGE_CAPTION_FROM_W: f64 = 170.0;
 
 /// Draws the Pod that the steps are about. If its last container is probed, that reaches to the end
 /// of the outline, and its area is returned.
@@ -42,16 +48,13 @@ pub fn draw_first(
         let mut area = content_of(column.area).inset(if drawing.is_roomy { 4.0 } else { 1.5 });
         area = area.centered(CONTAINER_W_MAX, area.h);
         if index + 1 == columns.len() && column.created.map(|item| &item.key) == probed_key {
-            area.w =
-                area.w.max(outline.right() - area.x - if drawing.is_roomy { 26.0 } else { 10.0 });
+            let margin = if drawing.is_roomy { 26.0 } else { 10.0 };
+            area.w = area.w.max(outline.right() - area.x - margin);
             probed = Some(area);
         }
 
         let draw = |scene: &mut Scene| draw_column(scene, drawing, column, area, bands.arrows.y);
-        match column.step.is_current {
-            true => scene.at_step(STEP_CREATED, draw),
-            false => draw(scene),
-        }
+        if column.step.is_current { scene.at_step(STEP_CREATED, draw) } else { draw(scene) }
     }
     draw_runtime(scene.painter(), item, bands.arrows, columns);
     probed
@@ -71,7 +74,7 @@ fn draw_runtime(painter: &mut Painter, pod: &Item, arrows: Area, columns: &[Colu
     painter.inner_box(bar, look);
 
     let label = t!("kubelet-label-runtime", name = RUNTIME);
-    let at = (bar.center_x(), bar.center_y());
+    let at = bar.center();
     painter.first_label(at, bar.w, &[&label, RUNTIME], T12.bold().centered());
 }
 
@@ -94,7 +97,13 @@ pub fn draw_second(
 
 /// Returns the part of a Pod's height that its contents take.
 fn content_of(area: Area) -> Area {
-    area.padded(0.0, ((area.h - 60.0) * 0.3).clamp(4.0, 22.0))
+    /// Beyond this height, a share of the Pod is padding.
+    const CONTENT_H: f64 = 60.0;
+    const PADDING_SHARE: f64 = 0.3;
+    const PADDING_MIN: f64 = 4.0;
+    const PADDING_MAX: f64 = 22.0;
+
+    area.padded(0.0, ((area.h - CONTENT_H) * PADDING_SHARE).clamp(PADDING_MIN, PADDING_MAX))
 }
 
 fn draw_outline(scene: &mut Scene, drawing: &Drawing<'_>, pod: &Rc<Item>, area: Area, look: Look) {
@@ -113,7 +122,11 @@ fn draw_caption(painter: &mut Painter, item: &Item, pod: &OpenPod, area: Area) {
     let short = format!("{name}: {}", t!("kubelet-label-running-short", running, containers));
 
     let at = (area.center_x(), area.center_y() + 1.0);
-    let style = if area.w >= 170.0 { T13.centered().quiet() } else { T12.centered().quiet() };
+    let style = if area.w >= LARGE_CAPTION_FROM_W {
+        T13.centered().quiet()
+    } else {
+        T12.centered().quiet()
+    };
     if !painter.first_label(at, area.w, &[&long, &format!("Pod {short}"), &short], style) {
         painter.name(at, area.w, name, style);
     }
@@ -131,7 +144,7 @@ fn draw_column(
     if drawing.kubelet.is_running {
         let x = column.area.center_x();
         let class = if exists { "thin" } else { "thin is-absent" };
-        scene.painter().pointed(&[(x, top), (x, area.y - 1.0)], 8.0, class);
+        scene.painter().pointed(&[(x, top), (x, area.y - 1.0)], THIN_HEAD, class);
     }
 
     match (column.created, column.step.creates) {
@@ -143,14 +156,9 @@ fn draw_column(
                 _ if exists => Look::Normal,
                 _ => Look::Absent,
             };
+            let count = format!("+{}", column.folded);
             scene.painter().inner_box(area, look);
-            let at = (area.center_x(), area.center_y());
-            scene.painter().label(
-                at,
-                area.w,
-                &format!("+{}", column.folded),
-                T15.bold().centered().quiet(),
-            );
+            scene.painter().label(area.center(), area.w, &count, T15.bold().centered().quiet());
         }
     }
 }
@@ -163,37 +171,37 @@ fn draw_resource(
     column: &Column<'_>,
     area: Area,
 ) {
+    const RADIUS: f64 = 8.0;
+    const LABEL_H: f64 = 20.0;
+    const ICON_MIN: f64 = 18.0;
+    const ICON_MAX: f64 = 36.0;
+    const LARGE_ICON: f64 = 30.0;
+
     let look = match column.step.progress {
         Progress::Done => Look::Normal,
         Progress::Failed => Look::Failed,
         _ => Look::Absent,
     };
-    scene.object(
-        item,
-        Area { x: column.area.x, w: column.area.w, ..area },
-        8.0,
-        &mut |painter, local| {
-            painter.rounded(local, 8.0, "hit");
-            let icon_h = (local.h - 20.0).min(36.0);
-            let (icon, label) = local.centered(local.w, icon_h + 20.0).split_top(icon_h, 2.0);
-            let icon = icon.centered(icon_h, icon_h);
+    let figure = Area { x: column.area.x, w: column.area.w, ..area };
+    scene.object(item, figure, RADIUS, &mut |painter, local| {
+        painter.rounded(local, RADIUS, "hit");
+        let icon_h = (local.h - LABEL_H).min(ICON_MAX);
+        let (icon, label) = local.centered(local.w, icon_h + LABEL_H).split_top(icon_h, 2.0);
+        let icon = icon.centered(icon_h, icon_h);
 
-            if icon_h >= 18.0 && column.step.creates == Creates::Volumes {
-                painter.cylinder(icon.inset(2.0), look);
-            } else if icon_h >= 18.0 {
-                painter.inner_box(icon, look);
-                let style =
-                    if icon_h >= 30.0 { T15.bold().centered() } else { T12.bold().centered() };
-                painter.label((icon.center_x(), icon.center_y()), icon.w, "IP", style);
-            }
+        if icon_h >= ICON_MIN && column.step.creates == Creates::Volumes {
+            painter.cylinder(icon.inset(2.0), look);
+        } else if icon_h >= ICON_MIN {
+            let size = if icon_h >= LARGE_ICON { T15 } else { T12 };
+            painter.inner_box(icon, look);
+            painter.label(icon.center(), icon.w, "IP", size.bold().centered());
+        }
 
-            let at = (label.center_x(), label.center_y());
-            let color = if look == Look::Absent { Ink::Quiet } else { Ink::Normal };
-            let sizes = if drawing.is_roomy { &[T13.bold(), T12][..] } else { &[T12.bold(), T12] };
-            let mut styles = sizes.iter().map(|size| size.centered().ink(color));
-            styles.any(|style| painter.label_if_fits(at, label.w, &item.label, style));
-        },
-    );
+        let color = if look == Look::Absent { Ink::Quiet } else { Ink::Normal };
+        let largest = if drawing.is_roomy { T13 } else { T12 };
+        let style = fitting_style(&item.label, label.w + ROUNDING, &[largest.bold(), T12]);
+        painter.label_if_fits(label.center(), label.w, &item.label, style.centered().ink(color));
+    });
 }
 
 fn draw_container(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, area: Area) {
@@ -206,11 +214,13 @@ fn draw_container(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, are
         _ => (Look::Absent, Ink::Creating),
     };
 
-    scene.object(item, area, 9.0, &mut |painter, local| {
+    scene.object(item, area, INNER_RADIUS, &mut |painter, local| {
         painter.inner_box(local, look);
 
         let mut text = local.padded(1.0, 3.0);
-        if let Some(handle) = item.handle(HandleKind::Crash).filter(|_| local.h >= 58.0) {
+        if local.h >= BUTTON_FROM_H
+            && let Some(handle) = item.handle(HandleKind::Crash)
+        {
             let label = t!("kubelet-label-crash");
             let (row, above) = text.split_bottom(BUTTON_H, 0.0);
             let width = small_button_width(label, BUTTON_H);
@@ -229,19 +239,16 @@ fn draw_container_text(
     area: Area,
     color: Ink,
 ) {
-    let has_note = !item.state.note.is_empty() && area.h >= 50.0;
+    let has_note = !item.state.note.is_empty() && area.h >= NOTE_FROM_H;
     let rows = if has_note { &[1.15, 1.0, 1.0][..] } else { &[1.15, 1.0] };
-    let rows = area.centered(area.w, 19.0 * rows.len() as f64).rows(rows, 0.0);
+    let rows = area.centered(area.w, LINE_H * rows.len() as f64).rows(rows, 0.0);
     let at = |row: usize| (area.center_x(), rows[row].center_y());
 
     let is_large = drawing.is_roomy && width_of(&item.label, T15.bold()) <= area.w - 4.0;
-    painter.name(
-        at(0),
-        area.w,
-        &item.label,
-        if is_large { T15.bold().centered() } else { T12.bold().centered() },
-    );
+    let size = if is_large { T15 } else { T12 };
+    painter.name(at(0), area.w, &item.label, size.bold().centered());
 
+    // Without a line of its own, the note follows the status. If no text fits, the icon has to do.
     let has_both = !has_note && !item.state.note.is_empty();
     let both =
         if has_both { format!("{}, {}", item.state.word, item.state.note) } else { String::new() };
@@ -249,7 +256,8 @@ fn draw_container_text(
     let mut styles =
         [T12.bold().centered(), T12.centered()].into_iter().map(|size| size.ink(color));
     if !styles.any(|style| painter.first_label(at(1), area.w, &words, style)) {
-        painter.mark(item.state.mark, at(1).0 - 7.0, at(1).1 - 7.0, 14.0);
+        let (x, y) = at(1);
+        painter.mark(item.state.mark, x - MARK / 2.0, y - MARK / 2.0, MARK);
     }
     if has_note {
         painter.label_if_fits(at(2), area.w, &item.state.note, T12.centered().quiet());

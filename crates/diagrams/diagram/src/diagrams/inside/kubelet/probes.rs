@@ -11,9 +11,25 @@ use crate::area::{Area, count_fitting};
 use crate::diagrams::area::children;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Badge, Look};
+use crate::shapes::{Badge, INNER_RADIUS, Look, THIN_HEAD};
 use crate::style::{Ink, T12, T13, T15, TextStyle};
 use crate::text::width_of;
+
+/// The title's share of the panel's height, and its limit.
+const TITLE_SHARE: f64 = 0.24;
+const TITLE_H_MAX: f64 = 26.0;
+const PADDING_Y: f64 = 3.0;
+const ROW_H_MAX: f64 = 34.0;
+/// The height of the strip, the greatest width of a probe in it, and the gap between two.
+const STRIP_H: f64 = 28.0;
+const STRIP_PROBE_W_MAX: f64 = 150.0;
+const STRIP_GAP: f64 = 14.0;
+/// The radius of a result, in a roomy pane and in a small one.
+const ROOMY_RADIUS: f64 = 8.0;
+const RADIUS: f64 = 6.0;
+/// From this length, the arrows have labels, this far from them.
+const LABELS_FROM_H: f64 = 16.0;
+const LABEL_GAP: f64 = 7.0;
 
 fn probes<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Rc<Item>, &'a Probe)> {
     let Some(panel) = drawing.probes else { return Vec::new() };
@@ -31,11 +47,12 @@ fn probes<'a>(drawing: &Drawing<'a>) -> Vec<(&'a Rc<Item>, &'a Probe)> {
 pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let Some(panel) = drawing.probes else { return };
     let padding = if drawing.is_roomy { 10.0 } else { 4.0 };
-    let (title, list) = area.padded(padding, 3.0).split_top((area.h * 0.24).min(26.0), 0.0);
+    let (title, list) =
+        area.padded(padding, PADDING_Y).split_top((area.h * TITLE_SHARE).min(TITLE_H_MAX), 0.0);
 
-    scene.object(panel, area, 9.0, &mut |painter, local| {
+    scene.object(panel, area, INNER_RADIUS, &mut |painter, local| {
         painter.steel_well(local);
-        let at = (padding, 3.0 + title.h / 2.0);
+        let at = (padding, PADDING_Y + title.h / 2.0);
         let mut sizes = [T15, T12].iter().skip(usize::from(!drawing.is_roomy));
         let style = |size: &TextStyle| size.ink(Ink::OnSteelQuiet);
         if !sizes.any(|size| painter.label_if_fits(at, title.w, &panel.label, style(size))) {
@@ -47,7 +64,7 @@ pub fn draw_panel(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     });
 
     let count = probes(drawing).len();
-    let list = list.centered(list.w, 34.0 * count as f64);
+    let list = list.centered(list.w, ROW_H_MAX * count as f64);
     draw_probes(scene, drawing, list.rows(&vec![1.0; count], 0.0));
 }
 
@@ -58,16 +75,16 @@ pub fn draw_strip(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) -> Area 
         return area;
     }
 
-    let (strip, above) = area.split_bottom(28.0, 2.0);
+    let (strip, above) = area.split_bottom(STRIP_H, 2.0);
     scene.painter().component_body(strip, true);
     let list = strip.padded(10.0, 3.0);
-    let list = list.centered(150.0 * count as f64, list.h);
-    draw_probes(scene, drawing, list.columns(&vec![1.0; count], 14.0));
+    let list = list.centered(STRIP_PROBE_W_MAX * count as f64, list.h);
+    draw_probes(scene, drawing, list.columns(&vec![1.0; count], STRIP_GAP));
     above
 }
 
 fn draw_probes(scene: &mut Scene, drawing: &Drawing<'_>, rows: Vec<Area>) {
-    let (style, radius) = if drawing.is_roomy { (T13, 8.0) } else { (T12, 6.0) };
+    let (style, radius) = if drawing.is_roomy { (T13, ROOMY_RADIUS) } else { (T12, RADIUS) };
     let style = style.ink(Ink::OnSteel);
     let name_w = width_of("readiness", style) + 2.0;
 
@@ -82,7 +99,7 @@ fn draw_probes(scene: &mut Scene, drawing: &Drawing<'_>, rows: Vec<Area>) {
 /// Draws as many results as fit, with the latest on the right.
 fn draw_results(painter: &mut Painter, probe: &Probe, area: Area, radius: f64) {
     const RESULTS_MAX: usize = 5;
-    let pitch = 2.0 * radius + if radius > 6.0 { 4.0 } else { 1.0 };
+    let pitch = 2.0 * radius + if radius > RADIUS { 4.0 } else { 1.0 };
     let count = count_fitting(area.w + pitch - 2.0 * radius, pitch, 0.0).min(RESULTS_MAX);
 
     let mut results = probe.results.iter().rev();
@@ -109,20 +126,23 @@ pub fn draw_arrows(painter: &mut Painter, drawing: &Drawing<'_>, gap: Area, end:
     let Some((item, probe)) = failing.or(busiest) else { return };
 
     let look = if has_failed(probe) { Look::Failed } else { Look::Ready };
-    let (down, up) = (gap.center_x() - 2.0, gap.center_x() + 12.0);
-    painter.pointed(&[(down, gap.y), (down, end - 1.0)], 8.0, "thin");
-    painter.pointed(&[(up, end), (up, gap.y + 1.0)], 8.0, &format!("thin {}", look.class()));
+    let down = gap.center_x() - 2.0;
+    let up = gap.center_x() + 12.0;
+    painter.pointed(&[(down, gap.y), (down, end - 1.0)], THIN_HEAD, "thin");
+    painter.pointed(&[(up, end), (up, gap.y + 1.0)], THIN_HEAD, &format!("thin {}", look.class()));
 
-    if gap.h >= 16.0 {
+    if gap.h >= LABELS_FROM_H {
         let y = gap.center_y();
         let method = probe.action.split(' ').next().unwrap_or_default();
+        let right = down - LABEL_GAP;
         painter.first_label(
-            (down - 7.0, y),
-            down - 7.0 - gap.x,
+            (right, y),
+            right - gap.x,
             &[&probe.action, method],
             T12.right().quiet(),
         );
+
         let style = T12.bold().ink(look.ink());
-        painter.label_if_fits((up + 7.0, y), gap.right() - up - 5.0, &item.state.word, style);
+        painter.label_if_fits((up + LABEL_GAP, y), gap.right() - up - 5.0, &item.state.word, style);
     }
 }

@@ -13,6 +13,22 @@ use crate::shapes::{Badge, Steel};
 use crate::style::{Ink, T12, T14, T15};
 use crate::text::width_of;
 
+/// From this height, there is a row above the line for what is in progress.
+const WORDS_FROM_H: f64 = 62.0;
+const WORDS_H: f64 = 17.0;
+/// The share of the height that the steps' titles take, and its limits.
+const TITLES_SHARE: f64 = 0.3;
+const TITLES_H_MIN: f64 = 16.0;
+const TITLES_H_MAX: f64 = 30.0;
+/// The range of a step's radius. A roomy pane has a higher limit.
+const RADIUS_MIN: f64 = 6.0;
+const RADIUS_MAX: f64 = 12.0;
+const ROOMY_RADIUS_MAX: f64 = 16.0;
+/// The size of an image pull that is done or waiting, as a share of a step's.
+const PULL_SCALE: f64 = 0.66;
+const PULL_LABEL_W: f64 = 48.0;
+const TITLE_RADIUS: f64 = 8.0;
+
 /// A step or an image pull on the line.
 struct Stop {
     x: f64,
@@ -23,11 +39,14 @@ struct Stop {
 
 /// Draws the steps in an area as high as the kubelet below its title.
 pub fn draw(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, columns: &[Column<'_>]) {
-    let has_words = area.h >= 62.0;
-    let (titles, above) = area.split_bottom((area.h * 0.3).clamp(16.0, 30.0), 0.0);
-    let (words, line) = above.split_top(if has_words { 17.0 } else { 0.0 }, 0.0);
+    let has_words = area.h >= WORDS_FROM_H;
+    let (titles, above) =
+        area.split_bottom((area.h * TITLES_SHARE).clamp(TITLES_H_MIN, TITLES_H_MAX), 0.0);
+    let (words, line) = above.split_top(if has_words { WORDS_H } else { 0.0 }, 0.0);
+
     let y = line.center_y();
-    let radius = (line.h / 2.0 - 3.0).clamp(6.0, if drawing.is_roomy { 16.0 } else { 12.0 });
+    let radius = (line.h / 2.0 - 3.0)
+        .clamp(RADIUS_MIN, if drawing.is_roomy { ROOMY_RADIUS_MAX } else { RADIUS_MAX });
 
     let stops = stops(columns);
     for pair in stops.windows(2) {
@@ -37,9 +56,10 @@ pub fn draw(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, columns: &[Col
     }
     for stop in &stops {
         let draw = |painter: &mut Painter| draw_stop(painter, stop, y, radius);
-        match stop.is_current {
-            true => scene.painter().at_step(STEP_CURRENT, draw),
-            false => draw(scene.painter()),
+        if stop.is_current {
+            scene.painter().at_step(STEP_CURRENT, draw)
+        } else {
+            draw(scene.painter())
         }
     }
 
@@ -70,7 +90,7 @@ fn stops(columns: &[Column<'_>]) -> Vec<Stop> {
 
 fn draw_stop(painter: &mut Painter, stop: &Stop, y: f64, radius: f64) {
     let center = (stop.x, y);
-    let small = radius * 0.66;
+    let small = radius * PULL_SCALE;
     match (stop.progress, stop.is_pull) {
         (Progress::Working(percent), _) => {
             draw_ring(painter, center, radius + if stop.is_pull { 2.0 } else { 0.0 }, percent);
@@ -110,9 +130,11 @@ fn draw_ring(painter: &mut Painter, (x, y): Point, radius: f64, percent: Option<
         return painter.circle(x, y, radius, class);
     };
 
+    // Even at 0%, a little of the arc is visible.
     let angle = TAU * f64::from(percent.max(2)) / 100.0;
     let end = format!("{} {}", n(x + radius * angle.sin()), n(y - radius * angle.cos()));
-    let (r, is_large) = (n(radius), u8::from(percent > 50));
+    let r = n(radius);
+    let is_large = u8::from(percent > 50);
     painter.path(format!("M{} {}A{r} {r} 0 {is_large} 1 {end}", n(x), n(y - radius)), class);
 }
 
@@ -128,8 +150,8 @@ fn draw_title(scene: &mut Scene, drawing: &Drawing<'_>, column: &Column<'_>, are
         return scene.painter().label((area.center_x(), y), area.w, &text, style);
     };
     let figure = Area { h: area.bottom() - 1.0 - top, y: top, ..area };
-    scene.object(item, figure, 8.0, &mut |painter, local| {
-        painter.rounded(local, 8.0, "hit");
+    scene.object(item, figure, TITLE_RADIUS, &mut |painter, local| {
+        painter.rounded(local, TITLE_RADIUS, "hit");
         painter.label((local.center_x(), y - top), local.w, &item.label, style);
     });
 }
@@ -146,7 +168,8 @@ fn draw_words(
     let row = Area { x: first.area.x, w: last.area.right() - first.area.x, ..row };
     let y = row.center_y() - 1.0;
 
-    let current = columns.iter().find(|column| column.step.is_current).and_then(|it| it.item);
+    let current =
+        columns.iter().find(|column| column.step.is_current).and_then(|column| column.item);
     let mut taken = Area::default();
     if let Some((item, stop)) = current.zip(stops.iter().find(|stop| stop.is_current))
         && matches!(stop.progress, Progress::Working(_) | Progress::Failed)
@@ -157,7 +180,7 @@ fn draw_words(
 
         let w = width_of(&item.state.word, style).min(row.w);
         let x = stop.x.max(row.x + w / 2.0).min(row.right() - w / 2.0);
-        painter.at_step(STEP_CURRENT, |it| it.label((x, y), w, &item.state.word, style));
+        painter.at_step(STEP_CURRENT, |painter| painter.label((x, y), w, &item.state.word, style));
         taken = Area { x: x - w / 2.0, w, ..row };
     }
 
@@ -165,7 +188,7 @@ fn draw_words(
         return;
     }
     for stop in stops.iter().filter(|stop| stop.is_pull && stop.progress == Progress::Done) {
-        let area = Area { x: stop.x - 24.0, w: 48.0, ..row };
+        let area = Area { x: stop.x - PULL_LABEL_W / 2.0, w: PULL_LABEL_W, ..row };
         if !area.overlaps(taken) {
             let style = T12.centered().ink(Ink::OnSteelQuiet);
             painter.label((stop.x, y + 3.0), area.w, t!("kubelet-label-image"), style);

@@ -14,6 +14,16 @@ use crate::text::{fitting_style, width_of};
 
 const PADDING: f64 = 8.0;
 const ROW_H: f64 = 26.0;
+/// The least width of the card. For its URL, it can grow to a share of the row, or to the second
+/// width.
+const CARD_W_MIN: f64 = 168.0;
+const CARD_URL_W: f64 = 176.0;
+const CARD_SHARE: f64 = 0.21;
+const SEND_H_MAX: f64 = 32.0;
+const LARGE_RESULT_FROM_H: f64 = 70.0;
+const REASON_H: f64 = 20.0;
+/// The shares of a bar's width for the title, the URL and the result.
+const BAR_WIDTHS: [f64; 3] = [0.27, 0.39, 0.34];
 /// The width of a chip apart from its text, with a knob.
 const CHIP_FRAME_W: f64 = ROW_H + 8.0;
 /// The step of the motion at which the response arrives.
@@ -21,10 +31,10 @@ const STEP_RESPONSE: usize = 9;
 
 /// Returns the width of the client's card in a row of this width.
 pub fn card_width(request: Request<'_>, row_w: f64) -> f64 {
-    let most = (row_w * 0.21).max(176.0);
+    let w_max = (row_w * CARD_SHARE).max(CARD_URL_W);
     let widths = request.path.urls.iter().map(|url| chip_width(url) + 2.0 * PADDING);
-    let without_scheme = widths.skip(1).find(|width| *width <= most);
-    without_scheme.unwrap_or(0.0).max(168.0)
+    let without_scheme = widths.skip(1).find(|width| *width <= w_max);
+    without_scheme.unwrap_or(0.0).max(CARD_W_MIN)
 }
 
 fn chip_width(url: &str) -> f64 {
@@ -52,7 +62,7 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
             (title, url, result)
         }
         (false, false) => {
-            let columns = inner.centered(inner.w, ROW_H).columns(&[0.27, 0.39, 0.34], 8.0);
+            let columns = inner.centered(inner.w, ROW_H).columns(&BAR_WIDTHS, 8.0);
             (columns[0], columns[1], columns[2])
         }
     };
@@ -68,15 +78,18 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
     });
 
     let color = look.ink();
-    request.reveal(scene, STEP_RESPONSE, |scene| match plan.has_card {
-        true => draw_large_result(scene.painter(), request, result, color),
-        false => draw_result_line(scene.painter(), request, result, color),
+    request.reveal(scene, STEP_RESPONSE, |scene| {
+        if plan.has_card {
+            draw_large_result(scene.painter(), request, result, color)
+        } else {
+            draw_result_line(scene.painter(), request, result, color)
+        }
     });
 }
 
 fn draw_title(painter: &mut Painter, request: Request<'_>, mut area: Area) {
-    let send = request.client.handle(HandleKind::Send).filter(|_| request.path.is_sent);
-    if send.is_some() {
+    let send = request.client.handle(HandleKind::Send);
+    if request.path.is_sent && send.is_some() {
         let (knob, rest) = area.split_right(ROW_H, 2.0);
         painter.knob((knob.center_x(), area.center_y()), ROW_H / 2.0 - 3.0, send);
         area = rest;
@@ -84,12 +97,8 @@ fn draw_title(painter: &mut Painter, request: Request<'_>, mut area: Area) {
 
     let y = area.center_y();
     if request.is_last_success {
-        return painter.label(
-            (area.x + 2.0, y),
-            area.w,
-            t!("drawing-path-last-success"),
-            T13.bold().quiet(),
-        );
+        let text = t!("drawing-path-last-success");
+        return painter.label((area.x + 2.0, y), area.w, text, T13.bold().quiet());
     }
 
     let label = &request.client.label;
@@ -116,7 +125,7 @@ fn draw_url(painter: &mut Painter, request: Request<'_>, area: Area) {
 
 fn draw_send(painter: &mut Painter, request: Request<'_>, area: Area) {
     let label = t!("drawing-request-send");
-    let h = area.h.min(32.0);
+    let h = area.h.min(SEND_H_MAX);
     let button = area.centered(small_button_width(label, h), h);
     painter.small_button(button, label, request.client.handle(HandleKind::Send));
 }
@@ -126,52 +135,36 @@ fn draw_large_result(painter: &mut Painter, request: Request<'_>, area: Area, co
     let Some(status) = request.path.status else {
         let words = result.split(' ');
         let longest = words.max_by_key(|word| word.len()).unwrap_or_default();
-        let size = fitting_style(
-            longest,
-            area.w,
-            &[if area.h >= 70.0 { T20.bold() } else { T15.bold() }, T15.bold()],
-        );
+        let largest = if area.h >= LARGE_RESULT_FROM_H { T20 } else { T15 };
+        let size = fitting_style(longest, area.w, &[largest.bold(), T15.bold()]);
         if !result.is_empty() {
             painter.paragraph(area, result, size.ink(color));
         }
         return;
     };
 
-    let (size, number_h) = if area.h >= 70.0 { (T40, 46.0) } else { (T28, 32.0) };
-    let (number, reason) = area.centered(area.w, number_h + 20.0).split_top(number_h, 0.0);
+    let (size, number_h) = if area.h >= LARGE_RESULT_FROM_H { (T40, 46.0) } else { (T28, 32.0) };
+    let (number, reason) = area.centered(area.w, number_h + REASON_H).split_top(number_h, 0.0);
     let x = area.center_x();
-    painter.label(
-        (x, number.center_y()),
-        area.w,
-        &status.to_string(),
-        size.bold().centered().ink(color),
-    );
+    let style = size.bold().centered().ink(color);
+    painter.label((x, number.center_y()), area.w, &status.to_string(), style);
 
     let size = fitting_style(result, area.w, &[T14.bold(), T12.bold()]);
     painter.label_if_fits((x, reason.center_y()), area.w, result, size.centered().ink(color));
 }
 
 fn draw_result_line(painter: &mut Painter, request: Request<'_>, area: Area, color: Ink) {
-    let (result, y) = (&request.path.result, area.center_y());
+    let result = &request.path.result;
+    let (x, y) = (area.right() - 2.0, area.center_y());
     let Some(status) = request.path.status.map(|status| status.to_string()) else {
         let size = fitting_style(result, area.w, &[T15.bold(), T13.bold(), T12.bold()]);
-        painter.label_if_fits((area.right() - 2.0, y), area.w, result, size.right().ink(color));
+        painter.label_if_fits((x, y), area.w, result, size.right().ink(color));
         return;
     };
 
     let status_w = width_of(&status, T24.bold());
     let style = T12.bold().right().ink(color);
-    let has_reason = painter.label_if_fits(
-        (area.right() - 2.0, y + 1.0),
-        area.w - status_w - 8.0,
-        result,
-        style,
-    );
+    let has_reason = painter.label_if_fits((x, y + 1.0), area.w - status_w - 8.0, result, style);
     let reason_w = if has_reason { width_of(result, style) + 6.0 } else { 0.0 };
-    painter.label(
-        (area.right() - 2.0 - reason_w, y),
-        area.w,
-        &status,
-        T24.bold().right().ink(color),
-    );
+    painter.label((x - reason_w, y), area.w, &status, T24.bold().right().ink(color));
 }

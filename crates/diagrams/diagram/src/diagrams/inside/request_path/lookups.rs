@@ -11,7 +11,7 @@ use crate::area::{Area, Point};
 use crate::names::fit_selector;
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{ChipFill, Look, PANEL_RADIUS};
+use crate::shapes::{ChipFill, Look, PANEL_RADIUS, THIN_HEAD};
 use crate::style::{Ink, T12, T13, T14, T15};
 use crate::text::{fitting_style, width_of};
 
@@ -21,6 +21,9 @@ pub const TALL_H: f64 = 72.0;
 pub const ENLARGED: f64 = 1.22;
 const PADDING: f64 = 9.0;
 const ICON_W: f64 = 21.0;
+const ICON: f64 = 16.0;
+const CAPTION_GAP: f64 = 5.0;
+const TITLE_H: f64 = 22.0;
 const CHIP_H: f64 = 22.0;
 /// The distance between the names that a DNS lookup tried.
 const TRIED_PITCH: f64 = 16.0;
@@ -28,6 +31,8 @@ const TRIED_PITCH: f64 = 16.0;
 const ARROW_W: f64 = 24.0;
 /// The greatest width that a card takes for its question, or for its selector.
 const OPTIONAL_W_MAX: f64 = 150.0;
+/// The same for the names that it tried.
+const TRIED_W_MAX: f64 = 320.0;
 
 /// Returns the height of a card with three lines, or with the names that it tried.
 pub fn tall_height(lookup: &Lookup) -> f64 {
@@ -37,31 +42,32 @@ pub fn tall_height(lookup: &Lookup) -> f64 {
 /// Returns the width that a card needs.
 pub fn width(request: Request<'_>, lookup: &Lookup, is_tall: bool) -> f64 {
     let caption_w =
-        if lookup.caption.is_empty() { 0.0 } else { width_of(&lookup.caption, T13) + 5.0 };
+        if lookup.caption.is_empty() { 0.0 } else { width_of(&lookup.caption, T13) + CAPTION_GAP };
     let title_w = ICON_W + caption_w + width_of(request.label(&lookup.key), T13.bold());
     let answer_w = width_of(&lookup.answer, T12.bold());
 
     // A long question is left out, unless it's the only thing to see.
     let is_alone = request.path.lookups.len() == 1 || request.path.stops.len() <= 2;
-    let most = if is_alone { 1.5 * OPTIONAL_W_MAX } else { OPTIONAL_W_MAX };
+    let w_max = if is_alone { 1.5 * OPTIONAL_W_MAX } else { OPTIONAL_W_MAX };
     let mut questions = lookup.questions.iter().map(|question| width_of(question, T12));
-    let question_w = questions.find(|width| *width <= most).unwrap_or(0.0);
-    let chip_w = if lookup.selector.is_empty() {
-        0.0
-    } else {
-        chip_width(&lookup.selector).min(OPTIONAL_W_MAX)
-    };
+    let question_w = questions.find(|width| *width <= w_max).unwrap_or(0.0);
+    let chip_w = selector_width(lookup);
 
     let text_w = match (is_tall, lookup.questions.is_empty()) {
         (true, true) => title_w.max(answer_w).max(chip_w),
         (true, false) => {
             let tried_w = lookup.tried.iter().map(|name| width_of(name, T12)).fold(0.0, f64::max);
-            title_w.max(question_w).max(answer_w + ARROW_W).max(tried_w.min(320.0))
+            title_w.max(question_w).max(answer_w + ARROW_W).max(tried_w.min(TRIED_W_MAX))
         }
         (false, true) => title_w.max(answer_w) + chip_w + 8.0,
         (false, false) => title_w.max(question_w + ARROW_W + answer_w),
     };
     text_w + 2.0 * PADDING + 2.0
+}
+
+/// Returns the width that a card keeps for a lookup's selector, if it has one.
+fn selector_width(lookup: &Lookup) -> f64 {
+    if lookup.selector.is_empty() { 0.0 } else { chip_width(&lookup.selector).min(OPTIONAL_W_MAX) }
 }
 
 fn chip_width(selector: &str) -> f64 {
@@ -78,7 +84,7 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
 
         request.reveal(scene, request.step_of_lookup(index), |scene| {
             for wire in wires(request, plan, index, area) {
-                scene.painter().pointed(&wire, 8.0, "looks-up");
+                scene.painter().pointed(&wire, THIN_HEAD, "looks-up");
             }
             scene.object(item, area, PANEL_RADIUS, &mut |painter, area| {
                 draw_card(painter, item, lookup, area)
@@ -90,9 +96,10 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
 /// Returns the arrow to a lookup, and for a backend also the one to the Pod that it named.
 fn wires(request: Request<'_>, plan: &Plan, index: usize, card: Area) -> Vec<Vec<Point>> {
     let lookup = &request.path.lookups[index];
-    let (along, across): (fn(_, _) -> _, fn(_, _) -> _) = match plan.is_column {
-        true => (vertical_wire, horizontal_wire),
-        false => (horizontal_wire, vertical_wire),
+    let (along, across): (fn(_, _) -> _, fn(_, _) -> _) = if plan.is_column {
+        (vertical_wire, horizontal_wire)
+    } else {
+        (horizontal_wire, vertical_wire)
     };
     let stop = |index: usize| plan.stops.get(index).copied().flatten();
 
@@ -100,22 +107,22 @@ fn wires(request: Request<'_>, plan: &Plan, index: usize, card: Area) -> Vec<Vec
         let wire = if plan.has_card { horizontal_wire } else { vertical_wire };
         return vec![wire(plan.client, card)];
     };
-    let rule = plan.lookups[..index]
-        .last()
-        .copied()
-        .flatten()
-        .filter(|_| lookup.source == Source::Backend);
+
+    // A backend is asked by the rule before it, and any other lookup by its stop.
+    let is_backend = lookup.source == Source::Backend;
+    let rule = if is_backend { plan.lookups[..index].last().copied().flatten() } else { None };
     let asked = rule.map(|rule| along(rule, card)).or_else(|| Some(across(stop(by)?, card)));
 
-    let names_pod = lookup.source == Source::Backend && !lookup.has_failed;
-    let named = stop(by + 1).filter(|_| names_pod).map(|pod| across(card, pod));
+    let pod = if is_backend && !lookup.has_failed { stop(by + 1) } else { None };
+    let named = pod.map(|pod| across(card, pod));
     asked.into_iter().chain(named).collect()
 }
 
 fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area) {
-    match lookup.has_failed {
-        true => painter.rounded(area, PANEL_RADIUS, "shape-panel is-failed is-tinted"),
-        false => painter.panel(area, Look::Normal),
+    if lookup.has_failed {
+        painter.rounded(area, PANEL_RADIUS, "shape-panel is-failed is-tinted")
+    } else {
+        painter.panel(area, Look::Normal)
     }
 
     let text = area.inset(PADDING);
@@ -125,7 +132,7 @@ fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area
     }
 
     let margin = if area.h > tall_height(lookup) { 5.0 } else { 0.0 };
-    let (title, rest) = text.padded(margin / 2.0, 4.0).split_top(22.0 + margin, 0.0);
+    let (title, rest) = text.padded(margin / 2.0, 4.0).split_top(TITLE_H + margin, 0.0);
     let (last, middle) = rest.split_bottom(CHIP_H + 2.0 + margin, 0.0);
     draw_title(painter, item, lookup, title);
 
@@ -139,9 +146,8 @@ fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area
     if lookup.tried.is_empty() {
         draw_question(painter, lookup, (middle.x, middle.center_y() + 1.0), middle.w);
     }
-    for (name, row) in
-        lookup.tried.iter().zip(middle.rows(&vec![1.0; lines.min(lookup.tried.len()).max(1)], 0.0))
-    {
+    let rows = middle.rows(&vec![1.0; lines.min(lookup.tried.len()).max(1)], 0.0);
+    for (name, row) in lookup.tried.iter().zip(rows) {
         // The namespace explains why a name wasn't found, so the cluster's domain is dropped first.
         let short = name.trim_end_matches(".cluster.local");
         let names = [name.as_str(), short, lookup.questions.last().map_or("", String::as_str)];
@@ -152,11 +158,7 @@ fn draw_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area
 
 /// Draws a card of two lines, with the selector at its right.
 fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: Area, color: Ink) {
-    let chip_w = if lookup.selector.is_empty() {
-        0.0
-    } else {
-        chip_width(&lookup.selector).min(OPTIONAL_W_MAX)
-    };
+    let chip_w = selector_width(lookup);
     let (chip, text) = area.split_right(chip_w, 0.0);
     draw_selector(painter, item, lookup, chip.centered(chip_w, CHIP_H));
 
@@ -165,7 +167,7 @@ fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: 
 
     let line = lines[1];
     let free_w = line.w - ARROW_W - width_of(&lookup.answer, T12.bold());
-    match draw_question(painter, lookup, (line.x, line.center_y()), free_w) {
+    match draw_question(painter, lookup, line.left_center(), free_w) {
         Some(question_w) => draw_result(painter, lookup, line.split_left(question_w, 4.0).1, color),
         None => draw_answer(painter, lookup, line, color),
     }
@@ -174,16 +176,21 @@ fn draw_low_card(painter: &mut Painter, item: &Rc<Item>, lookup: &Lookup, area: 
 fn draw_title(painter: &mut Painter, item: &Item, lookup: &Lookup, area: Area) {
     let y = area.center_y();
     match lookup.source {
-        Source::Dns => painter.glyph_as("h-globe", area.x, y - 8.0, (16.0, 16.0), "line-icon"),
-        Source::Rule => painter.icon((area.x + 8.0, y), 16.0, "k-ingress"),
-        Source::Backend | Source::Service => painter.icon((area.x + 8.0, y), 16.0, "k-service"),
+        Source::Dns => {
+            painter.glyph_as("h-globe", area.x, y - ICON / 2.0, (ICON, ICON), "line-icon")
+        }
+        Source::Rule => painter.icon((area.x + ICON / 2.0, y), ICON, "k-ingress"),
+        Source::Backend | Source::Service => {
+            painter.icon((area.x + ICON / 2.0, y), ICON, "k-service")
+        }
     }
 
     let (_, mut text) = area.split_left(ICON_W, 0.0);
     let (caption_style, style) =
+        // Only an enlarged card has a title this high.
         if area.h > 24.0 { (T15.quiet(), T15.bold()) } else { (T13.quiet(), T13.bold()) };
-    let caption_w = width_of(&lookup.caption, caption_style) + 5.0;
-    let free_w = text.w - 5.0 - width_of(&item.label, style);
+    let caption_w = width_of(&lookup.caption, caption_style) + CAPTION_GAP;
+    let free_w = text.w - CAPTION_GAP - width_of(&item.label, style);
     if painter.label_if_fits((text.x, y), free_w, &lookup.caption, caption_style) {
         text = text.split_left(caption_w, 0.0).1;
     }
@@ -192,7 +199,8 @@ fn draw_title(painter: &mut Painter, item: &Item, lookup: &Lookup, area: Area) {
 
 /// Draws the longest form of the question that fits, and returns its width.
 fn draw_question(painter: &mut Painter, lookup: &Lookup, at: Point, width: f64) -> Option<f64> {
-    let question = lookup.questions.iter().find(|it| painter.label_if_fits(at, width, it, T12))?;
+    let question =
+        lookup.questions.iter().find(|text| painter.label_if_fits(at, width, text, T12))?;
     Some(width_of(question, T12))
 }
 
@@ -208,7 +216,7 @@ fn draw_answer(painter: &mut Painter, lookup: &Lookup, line: Area, color: Ink) {
     let styles = [T15.bold(), T14.bold(), T13.bold(), T12.bold()];
     let styles = if line.h >= 23.5 { &styles } else { &styles[2..] };
     let style = fitting_style(&lookup.answer, line.w, styles);
-    painter.name((line.x, line.center_y()), line.w, &lookup.answer, style.ink(color));
+    painter.name(line.left_center(), line.w, &lookup.answer, style.ink(color));
 }
 
 /// Draws a Service's selector. If no pair fits, the field's name holds the handle.

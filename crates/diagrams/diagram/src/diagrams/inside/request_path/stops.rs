@@ -10,7 +10,7 @@ use crate::area::{Area, Point, count_fitting};
 use crate::diagrams::inside::requests::{draw_pod, pill_frame_w};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{Look, PillStyle, REGION_RADIUS};
+use crate::shapes::{Look, PillStyle, REGION_RADIUS, STATUS_PILL_H, THIN_HEAD};
 use crate::style::{Ink, T12, T13, T14, T15, TextStyle};
 use crate::text::{fitting_style, width_of};
 
@@ -21,12 +21,21 @@ const TEXT_W_MAX: f64 = 190.0;
 const RADIUS: f64 = 8.0;
 const CALL_H: f64 = 40.0;
 const CALL_GAP: f64 = 6.0;
+/// The most that a node box reaches below its stops.
+const TRAY_BELOW_MAX: f64 = 14.0;
+/// The distance of a vertical arrow from the left edge of its stop.
+const DOWN_WIRE_X: f64 = 30.0;
+/// The distance between the calls and the trunk of their arrows.
+const CALL_TRUNK_GAP: f64 = 19.0;
+/// From this height, a stop has large text.
+const LARGE_FROM_H: f64 = 48.0;
+const LOCK: f64 = 16.0;
 
 /// Returns the width that a stop needs.
 pub fn width(request: Request<'_>, stop: &Stop, density: Density) -> f64 {
     let (title, address, frame_w) = match (stop.role, density) {
-        (Role::Pod, Density::Large) => (T15.bold(), T12, pill_frame_w(48.0)),
-        (Role::Pod, _) => (T13.bold(), T12, pill_frame_w(36.0)),
+        (Role::Pod, Density::Large) => (T15.bold(), T12, pill_frame_w(LARGE_FROM_H)),
+        (Role::Pod, _) => (T13.bold(), T12, pill_frame_w(STATUS_PILL_H)),
         (_, Density::Large) => (T14.bold(), T13.bold(), 18.0),
         (_, Density::Small) => (T13.bold(), T12.bold(), 16.0),
         (_, Density::Tight) => (T12.bold(), T12.bold(), 10.0),
@@ -55,7 +64,7 @@ pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
         };
         let stops = run[0].1.union(run[run.len() - 1].1);
         let below = if plan.has_card {
-            (plan.client.bottom() - stops.bottom()).min(14.0)
+            (plan.client.bottom() - stops.bottom()).min(TRAY_BELOW_MAX)
         } else {
             TRAY_PADDING
         };
@@ -65,12 +74,8 @@ pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
 
         scene.object(node, tray, REGION_RADIUS, &mut |painter, area| {
             painter.rounded(area, REGION_RADIUS - 2.0, "fill-tray");
-            painter.name(
-                (area.w - 12.0, above / 2.0),
-                area.w - 16.0,
-                &node.label,
-                T12.bold().quiet().right(),
-            );
+            let at = (area.w - 12.0, above / 2.0);
+            painter.name(at, area.w - 16.0, &node.label, T12.bold().quiet().right());
         });
     }
 }
@@ -86,11 +91,8 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
             let painter = scene.painter();
             painter.request_arrow(&wire(plan, previous, area), traveled(request));
             painter.rounded(area, RADIUS, "shape-panel is-group");
-            painter.wrapped_label(
-                area.inset(3.0),
-                &t!("drawing-path-hops", count),
-                T12.bold().quiet(),
-            );
+            let text = t!("drawing-path-hops", count);
+            painter.wrapped_label(area.inset(3.0), &text, T12.bold().quiet());
         });
         previous = area;
     }
@@ -100,7 +102,9 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
         let from = std::mem::replace(&mut previous, area);
 
         request.reveal(scene, request.step_of_stop(index), |scene| {
-            if let Some(column) = plan.calls.filter(|_| stop.role == Role::Calls) {
+            if stop.role == Role::Calls
+                && let Some(column) = plan.calls
+            {
                 return draw_calls(scene, request, from, column);
             }
             draw_stop(scene, request, stop, look_of(request, index), (area, plan.density));
@@ -120,7 +124,7 @@ fn cross_on(stop: &Stop, area: Area) -> Point {
 
 fn wire(plan: &Plan, from: Area, to: Area) -> Vec<Point> {
     if plan.is_column || from == plan.client && !plan.has_card {
-        let x = to.x + 30.0;
+        let x = to.x + DOWN_WIRE_X;
         return vec![(x, from.bottom() + 2.0), (x, to.y - 1.0)];
     }
     horizontal_wire(from, to)
@@ -163,13 +167,8 @@ fn draw_stop(
     if stop.role == Role::Pod {
         let detail = Some(stop.address.as_str()).filter(|address| !address.is_empty());
         let look = Some(look).filter(|look| *look != Look::Normal);
-        return draw_pod(
-            scene,
-            item,
-            label,
-            area,
-            PillStyle { look, detail, ..PillStyle::default() },
-        );
+        let style = PillStyle { look, detail, ..PillStyle::default() };
+        return draw_pod(scene, item, label, area, style);
     }
 
     let (title_color, address_color) = match (look, item.state.mark) {
@@ -183,8 +182,10 @@ fn draw_stop(
     scene.object(item, area, radius, &mut |painter, area| {
         painter.raised(area, radius, look);
 
-        let is_large = area.h >= 48.0;
-        let (x, y, width) = (area.center_x(), area.center_y(), area.w - 8.0);
+        let is_large = area.h >= LARGE_FROM_H;
+        let x = area.center_x();
+        let y = area.center_y();
+        let width = area.w - 8.0;
         let offset = if stop.address.is_empty() { 0.0 } else { (area.h * 0.18).max(8.0) };
         let titles: &[TextStyle] = if is_large {
             &[T15.bold(), T14.bold(), T13.bold(), T12.bold()]
@@ -194,11 +195,8 @@ fn draw_stop(
         let style = fitting_style(label, width, titles);
         painter.name((x, y - offset), width, label, style.centered().ink(title_color));
 
-        let style = fitting_style(
-            &stop.address,
-            width,
-            &[if is_large { T13.bold() } else { T12.bold() }, T12.bold()],
-        );
+        let largest = if is_large { T13 } else { T12 };
+        let style = fitting_style(&stop.address, width, &[largest.bold(), T12.bold()]);
         painter.name((x, y + offset), width, &stop.address, style.centered().ink(address_color));
     });
 }
@@ -206,7 +204,8 @@ fn draw_stop(
 /// Draws the arrow into a stop, or the cross that keeps the request from it.
 fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &[Point]) {
     let path = request.path;
-    let (start, end) = (wire[0], wire[wire.len() - 1]);
+    let start = wire[0];
+    let end = wire[wire.len() - 1];
     let is_vertical = start.0 == end.0;
     let middle = ((start.0 + end.0) / 2.0, (start.1 + end.1) / 2.0);
 
@@ -215,7 +214,7 @@ fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &
         return painter.failure(middle);
     }
     if !is_reached(request, index) {
-        return painter.pointed(wire, 8.0, "unused is-absent");
+        return painter.pointed(wire, THIN_HEAD, "unused is-absent");
     }
 
     let look = traveled(request);
@@ -231,19 +230,15 @@ fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &
     match path.stops[index].link {
         Link::Tls => {
             let class = format!("line-icon secured {}", look.class());
-            painter.glyph_as("h-lock", x - 8.0, y - 8.0, (16.0, 16.0), class);
+            painter.glyph_as("h-lock", x - LOCK / 2.0, y - LOCK / 2.0, (LOCK, LOCK), class);
         }
         Link::Http if is_first_plain && is_vertical => {
             painter.label((x - 6.0, y + 2.0), 40.0, "HTTP", T12.bold().ink(look.ink()));
         }
         Link::Http if is_first_plain => {
-            let class = T12.bold().centered().ink(look.ink());
-            painter.label_if_fits(
-                (middle.0, y),
-                end.0 - start.0 - 2.0 * TRAY_PADDING,
-                "HTTP",
-                class,
-            );
+            let style = T12.bold().centered().ink(look.ink());
+            let w = end.0 - start.0 - 2.0 * TRAY_PADDING;
+            painter.label_if_fits((middle.0, y), w, "HTTP", style);
         }
         _ => {}
     }
@@ -263,8 +258,9 @@ fn draw_calls(scene: &mut Scene, request: Request<'_>, server: Area, column: Are
 
     for (index, call) in calls.iter().enumerate().take(shown) {
         let area = place(index);
-        let (start, y) = ((server.right() + 2.0, server.center_y()), area.center_y());
-        let lane = area.x - 19.0;
+        let start = (server.right() + 2.0, server.center_y());
+        let y = area.center_y();
+        let lane = area.x - CALL_TRUNK_GAP;
         let wire = match index {
             0 => vec![start, (area.x - 1.0, y)],
             _ => vec![start, (lane, start.1), (lane, y), (area.x - 1.0, y)],
@@ -272,13 +268,8 @@ fn draw_calls(scene: &mut Scene, request: Request<'_>, server: Area, column: Are
 
         let has_failed = call.role == Role::Absent;
         scene.painter().arrow(&wire, if has_failed { Look::Warning } else { Look::Ready });
-        draw_stop(
-            scene,
-            request,
-            call,
-            if has_failed { Look::Absent } else { Look::Normal },
-            (area, Density::Small),
-        );
+        let look = if has_failed { Look::Absent } else { Look::Normal };
+        draw_stop(scene, request, call, look, (area, Density::Small));
     }
 
     if shown < calls.len() {

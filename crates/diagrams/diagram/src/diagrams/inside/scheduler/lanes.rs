@@ -7,7 +7,10 @@ use protocol::Item;
 use protocol::model::inside::scheduler::{FILTER, Lane, Load, NODES, SCORE, Verdict};
 
 use super::scores::{self, Bars};
-use super::{Drawing, STEP_FILTER, STEP_NODES, STEP_SCORE, WELL_RADIUS};
+use super::{
+    CAPTION_Y, Drawing, HEADER_H, STEP_FILTER, STEP_NODES, STEP_SCORE, STEP_TOTAL, TITLE_PADDING,
+    WELL_RADIUS,
+};
 use crate::area::{Area, Point};
 use crate::painter::Painter;
 use crate::scene::Scene;
@@ -16,10 +19,23 @@ use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
 use crate::text::{lines, width_of};
 
 const LANE_H_MAX: f64 = 56.0;
+/// The most that spare height adds to the distance between lanes.
+const LANE_SPREAD_MAX: f64 = 22.0;
 /// The share of the width after the nodes that the filters may take from the scores.
 const FILTER_SHARE_MAX: f64 = 0.55;
 /// The share of a node's bar that stands for its allocatable amount. The rest shows an excess.
 const ALLOCATABLE_SHARE: f64 = 0.88;
+/// A node's allocatable amount, in the unit of its [`Load`].
+const FULL: u32 = 1000;
+/// From this size, a node's card has a larger name. From the last, it has its bar.
+const WIDE_NODE_W: f64 = 150.0;
+const HIGH_NODE_H: f64 = 44.0;
+const BAR_FROM_H: f64 = 25.0;
+/// How much larger the badge of the filter that rejects a node is.
+const REFUSAL_SCALE: f64 = 1.35;
+/// The distance between the lines of a long reason.
+const REASON_PITCH: f64 = 13.0;
+const HEADER_RADIUS: f64 = 6.0;
 
 /// The areas of the three stages.
 struct Stages {
@@ -57,9 +73,8 @@ pub fn draw(
         if let Some(source) = source {
             let bend = card.x - (card.x - source.0) * 0.42;
             let way = [source, (bend, source.1), (bend, y), (card.x, y)];
-            scene
-                .painter()
-                .at_step(STEP_NODES, |painter| painter.line(&way, "wire fan steel-idle"));
+            let painter = scene.painter();
+            painter.at_step(STEP_NODES, |painter| painter.line(&way, "wire fan steel-idle"));
         }
         stages.draw_filters(scene.painter(), drawing, lane, row);
         scene.at_step(STEP_NODES, |scene| draw_node(scene, item, lane, card));
@@ -67,10 +82,8 @@ pub fn draw(
         let result = Area { x: stages.score.x, w: stages.score.w, ..row };
         let end = match lane.verdict {
             Verdict::Excluded | Verdict::Rejected(_) => {
-                let step = STEP_SCORE - 1;
-                scene
-                    .painter()
-                    .at_step(step, |painter| draw_reason(painter, drawing, item, result));
+                let draw = |painter: &mut Painter| draw_reason(painter, drawing, item, result);
+                scene.painter().at_step(STEP_SCORE - 1, draw);
                 continue;
             }
             _ if drawing.is_only_feasible(lane) => draw_unscored(scene.painter(), result),
@@ -85,7 +98,7 @@ pub fn draw(
 
 /// Divides the height among the lanes. A few lanes are spread out, but don't grow without limit.
 fn rows(area: Area, count: usize) -> Vec<Area> {
-    let pitch = (area.h / count.max(1) as f64).min(LANE_H_MAX + 22.0);
+    let pitch = (area.h / count.max(1) as f64).min(LANE_H_MAX + LANE_SPREAD_MAX);
     let h = (pitch - (pitch * 0.15).clamp(2.0, 10.0)).min(LANE_H_MAX);
     let block = area.centered(area.w, pitch * count as f64);
 
@@ -95,25 +108,41 @@ fn rows(area: Area, count: usize) -> Vec<Area> {
 
 impl Stages {
     fn new(drawing: &Drawing<'_>, area: Area) -> Stages {
-        let (style, padding, limits) = match drawing.is_roomy {
-            true => (T15.bold(), 24.0, (156.0, 210.0)),
-            false if drawing.has_captions => (T12.bold(), 16.0, (116.0, 170.0)),
-            false => (T12.bold(), 16.0, (98.0, (area.w * 0.34).max(98.0))),
+        const NODES_W_MIN: f64 = 98.0;
+        const NODES_SHARE_MAX: f64 = 0.34;
+        /// The least width of a filter with a caption, and the width of one without it.
+        const CAPTIONED_GATE_W_MIN: f64 = 40.0;
+        const GATE_W: f64 = 24.0;
+        const FILTER_PADDING: f64 = 4.0;
+
+        // The nodes' width follows their names, within limits.
+        let (style, padding) =
+            if drawing.is_roomy { (T15.bold(), 24.0) } else { (T12.bold(), 16.0) };
+        let (w_min, w_max) = if drawing.is_roomy {
+            (156.0, 210.0)
+        } else if drawing.has_captions {
+            (116.0, 170.0)
+        } else {
+            (NODES_W_MIN, (area.w * NODES_SHARE_MAX).max(NODES_W_MIN))
         };
         let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, style));
-        let nodes_w = (names.fold(0.0, f64::max) + padding).clamp(limits.0, limits.1);
+        let nodes_w = (names.fold(0.0, f64::max) + padding).clamp(w_min, w_max);
         let (nodes, rest) = area.split_left(nodes_w, if drawing.is_roomy { 10.0 } else { 6.0 });
 
-        let gate_w = |caption: &String| match drawing.has_captions {
-            true => (width_of(caption, T12) + 8.0).max(40.0),
-            false => 24.0,
+        let gate_w = |caption: &String| {
+            if drawing.has_captions {
+                (width_of(caption, T12) + 8.0).max(CAPTIONED_GATE_W_MIN)
+            } else {
+                GATE_W
+            }
         };
         let widths: Vec<f64> = drawing.cycle.filters.iter().map(gate_w).collect();
-        let filter_w = (widths.iter().sum::<f64>() + 8.0).min(rest.w * FILTER_SHARE_MAX);
+        let filter_w =
+            (widths.iter().sum::<f64>() + 2.0 * FILTER_PADDING).min(rest.w * FILTER_SHARE_MAX);
         let filter_w = filter_w.max(if drawing.is_roomy { 84.0 } else { 54.0 });
 
         let (filter, score) = rest.split_left(filter_w, if drawing.is_roomy { 12.0 } else { 8.0 });
-        Stages { nodes, filter, score, gates: filter.inset(4.0).columns(&widths, 0.0) }
+        Stages { nodes, filter, score, gates: filter.inset(FILTER_PADDING).columns(&widths, 0.0) }
     }
 
     fn draw(&self, scene: &mut Scene, drawing: &Drawing<'_>, bars: &Bars<'_>) {
@@ -121,21 +150,17 @@ impl Stages {
         let item = |key| drawing.board.item(key);
 
         if let Some(item) = item(NODES) {
-            scene.object(
-                item,
-                Area { h: header_h - 2.0, ..self.nodes },
-                6.0,
-                &mut |painter, local| {
-                    drawing.title(painter, local, &item.label);
-                    drawing.caption(painter, local, &item.state.word);
-                },
-            );
+            let header = Area { h: header_h - 2.0, ..self.nodes };
+            scene.object(item, header, HEADER_RADIUS, &mut |painter, local| {
+                drawing.title(painter, local, &item.label);
+                drawing.caption(painter, local, &item.state.word);
+            });
         }
 
         if let Some(item) = item(FILTER) {
             scene.object(item, self.filter, WELL_RADIUS, &mut |painter, local| {
                 painter.steel_well(local);
-                drawing.title(painter, local.inset(9.0), &item.label);
+                drawing.title(painter, local.inset(TITLE_PADDING), &item.label);
 
                 let post_w = if drawing.is_roomy { 10.0 } else { 7.0 };
                 for (gate, caption) in self.gates.iter().zip(&drawing.cycle.filters) {
@@ -143,12 +168,12 @@ impl Stages {
                     let post = gate.below(header_h).padded((gate.w - post_w) / 2.0, 3.0);
                     painter.rounded(Area { h: post.h - 3.0, ..post }, 3.0, "steel-part");
                     if drawing.has_captions {
-                        let at = (gate.center_x(), 39.0);
+                        let style = T12.centered().ink(Ink::OnSteelQuiet);
                         painter.label_if_fits(
-                            at,
+                            (gate.center_x(), CAPTION_Y),
                             gate.w - 2.0,
                             caption,
-                            T12.centered().ink(Ink::OnSteelQuiet),
+                            style,
                         );
                     }
                 }
@@ -156,22 +181,22 @@ impl Stages {
         }
 
         if let Some(item) = item(SCORE) {
-            scene.object(
-                item,
-                Area { h: header_h - 2.0, ..self.score },
-                6.0,
-                &mut |painter, local| {
-                    let title_end = drawing.title(painter, local, &item.label);
-                    let legend = match drawing.has_captions {
-                        true => Area { y: 30.0, h: 18.0, ..local },
-                        false => Area { h: 28.0, ..local.split_left(title_end, 10.0).1 },
-                    };
-                    scores::draw_legend(painter, bars, legend);
-                    if drawing.cycle.scorers.is_empty() {
-                        drawing.caption(painter, local, &item.state.word);
-                    }
-                },
-            );
+            let header = Area { h: header_h - 2.0, ..self.score };
+            scene.object(item, header, HEADER_RADIUS, &mut |painter, local| {
+                const CAPTION_H: f64 = 18.0;
+
+                // The legend takes the place of the caption, or else follows the title.
+                let title_end = drawing.title(painter, local, &item.label);
+                let legend = if drawing.has_captions {
+                    Area { y: CAPTION_Y - CAPTION_H / 2.0, h: CAPTION_H, ..local }
+                } else {
+                    Area { h: HEADER_H, ..local.split_left(title_end, 10.0).1 }
+                };
+                scores::draw_legend(painter, bars, legend);
+                if drawing.cycle.scorers.is_empty() {
+                    drawing.caption(painter, local, &item.state.word);
+                }
+            });
         }
     }
 
@@ -194,14 +219,15 @@ impl Stages {
         let way = [(self.nodes.right(), y), (end, y)];
         painter.at_step(STEP_FILTER, |painter| painter.line(&way, "wire steel-idle"));
         if lane.verdict == Verdict::Chosen {
-            painter.at_step(super::STEP_TOTAL, |it| it.line(&way, "wire lane steel-active"));
+            painter.at_step(STEP_TOTAL, |painter| painter.line(&way, "wire lane steel-active"));
         }
 
         let radius = (if drawing.is_roomy { 11.0_f64 } else { 9.0 }).min(row.h * 0.4);
         for (index, gate) in gates.iter().enumerate() {
-            let (badge, radius) = match is_rejected && index + 1 == gates.len() {
-                true => (Badge::Refused, radius * 1.35),
-                false => (Badge::Passed, radius),
+            let (badge, radius) = if is_rejected && index + 1 == gates.len() {
+                (Badge::Refused, radius * REFUSAL_SCALE)
+            } else {
+                (Badge::Passed, radius)
             };
             let step = (STEP_FILTER + index).min(STEP_SCORE - 1);
             painter.at_step(step, |painter| painter.badge((gate.center_x(), y), radius, badge));
@@ -214,21 +240,27 @@ fn draw_node(scene: &mut Scene, item: &Rc<Item>, lane: &Lane, card: Area) {
     scene.object(item, card, radius, &mut |painter, local| {
         painter.rounded(local, radius, "cycle-node");
         if lane.verdict == Verdict::Chosen {
-            painter.at_step(super::STEP_TOTAL, |it| it.rounded(local, radius, "cycle-winner"));
+            painter.at_step(STEP_TOTAL, |painter| painter.rounded(local, radius, "cycle-winner"));
         }
 
-        let inside = local.inset(if card.w >= 150.0 { 11.0 } else { 8.0 });
-        let fits = |class: &TextStyle| width_of(&item.label, *class) <= inside.w;
-        let sizes = if card.h >= 44.0 { &[T15.bold(), T13.bold()][..] } else { &[T13.bold()] };
-        let class =
-            sizes.iter().copied().find(|it| card.w >= 150.0 && fits(it)).unwrap_or(T12.bold());
+        let inside = local.inset(if card.w >= WIDE_NODE_W { 11.0 } else { 8.0 });
+        let fits = |style: &TextStyle| width_of(&item.label, *style) <= inside.w;
+        let sizes =
+            if card.h >= HIGH_NODE_H { &[T15.bold(), T13.bold()][..] } else { &[T13.bold()] };
+        let style = sizes
+            .iter()
+            .copied()
+            .find(|size| card.w >= WIDE_NODE_W && fits(size))
+            .unwrap_or(T12.bold());
 
-        let Some(load) = lane.load.filter(|_| card.h >= 25.0) else {
-            return painter.name((inside.x, inside.center_y()), inside.w, &item.label, class);
+        let load = if card.h >= BAR_FROM_H { lane.load } else { None };
+        let Some(load) = load else {
+            return painter.name(inside.left_center(), inside.w, &item.label, style);
         };
+
         let bar_h = (card.h * 0.25).clamp(5.0, 13.0);
-        let margin = (card.h - class.size() - bar_h) / 3.0;
-        painter.name((inside.x, margin + class.size() / 2.0), inside.w, &item.label, class);
+        let margin = (card.h - style.size() - bar_h) / 3.0;
+        painter.name((inside.x, margin + style.size() / 2.0), inside.w, &item.label, style);
         let bar = Area { y: card.h - margin - bar_h, h: bar_h, ..inside };
         draw_load(painter, bar, load, lane);
     });
@@ -237,37 +269,41 @@ fn draw_node(scene: &mut Scene, item: &Rc<Item>, lane: &Lane, card: Area) {
 /// Draws a node's requests, then the Pod's, and a tick at the allocatable amount.
 fn draw_load(painter: &mut Painter, area: Area, load: Load, lane: &Lane) {
     let full_w = area.w * ALLOCATABLE_SHARE;
-    let x_of = |share: u32| area.x + (full_w * f64::from(share) / 1_000.0).min(area.w);
+    let x_of = |share: u32| area.x + (full_w * f64::from(share) / f64::from(FULL)).min(area.w);
     let mut span = |from: u32, to: u32, class: &str| {
-        let (left, right) = (x_of(from), x_of(to));
+        let left = x_of(from);
+        let right = x_of(to);
         if right > left {
             painter.rounded(Area { x: left, w: (right - left).max(1.5), ..area }, 1.5, class);
         }
     };
 
-    span(0, 1_000, "cycle-free");
+    span(0, FULL, "cycle-free");
     span(0, load.requested, "fill-edge");
     let end = load.requested + load.added;
     // On a node that something else has rejected, a Pod that fits would look placed.
-    if end > 1_000 || matches!(lane.verdict, Verdict::Feasible | Verdict::Chosen) {
-        span(load.requested, end.min(1_000), "cycle-request");
-        span(load.requested.max(1_000), end, "fill-failed");
+    if end > FULL || matches!(lane.verdict, Verdict::Feasible | Verdict::Chosen) {
+        span(load.requested, end.min(FULL), "cycle-request");
+        span(load.requested.max(FULL), end, "fill-failed");
     }
-    painter.down(x_of(1_000), area.y - 2.0, area.bottom() + 2.0, "cycle-limit");
+    painter.down(x_of(FULL), area.y - 2.0, area.bottom() + 2.0, "cycle-limit");
 }
 
 /// Draws why a node was rejected, with the details beside or below that if they fit.
 fn draw_reason(painter: &mut Painter, drawing: &Drawing<'_>, item: &Item, area: Area) {
-    let (reason, note) = (&item.state.word, &item.state.note);
+    let reason = &item.state.word;
+    let note = &item.state.note;
     let sizes =
         if drawing.is_roomy { &[T18.bold(), T15.bold(), T13.bold()][..] } else { &[T14.bold()] };
-    let fits = |class: &TextStyle| width_of(reason, *class) <= area.w && class.size() <= area.h;
+    let fits = |style: &TextStyle| width_of(reason, *style) <= area.w && style.size() <= area.h;
     let color = Ink::SteelFailed;
 
     let Some(size) = sizes.iter().copied().find(fits) else {
-        let lines = lines(reason, area.w, T12.bold(), ((area.h + 2.0) / 13.0).max(1.0) as usize);
+        let lines =
+            lines(reason, area.w, T12.bold(), ((area.h + 2.0) / REASON_PITCH).max(1.0) as usize);
         for (index, line) in lines.iter().enumerate() {
-            let y = area.center_y() + 13.0 * (index as f64 - (lines.len() - 1) as f64 / 2.0);
+            let y =
+                area.center_y() + REASON_PITCH * (index as f64 - (lines.len() - 1) as f64 / 2.0);
             painter.label((area.x, y), area.w, line, T12.bold().ink(color));
         }
         return;

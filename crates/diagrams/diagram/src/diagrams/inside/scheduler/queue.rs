@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::model::inside::scheduler::Outcome;
 use protocol::{Effect, Handle, HandleKind, Item};
 
-use super::{Drawing, STEP_POD, WELL_RADIUS};
+use super::{Drawing, STEP_POD, TITLE_PADDING, WELL_RADIUS};
 use crate::area::{Area, count_fitting};
 use crate::painter::{Painter, n};
 use crate::scene::Scene;
@@ -20,6 +20,19 @@ const KNOB_H: f64 = 24.0;
 pub const TRIAL_H: f64 = 52.0;
 const PILL_H: f64 = 24.0;
 const GAP: f64 = 5.0;
+const PADDING: f64 = 6.0;
+/// From this height, a queue in a row has its title above its contents.
+const TALL_ROW_FROM_H: f64 = 80.0;
+const ROW_TITLE_W: f64 = 50.0;
+/// The slider's share of the width of that row.
+const TRIAL_SHARE: f64 = 0.48;
+/// The least height of a line on the Pod's card.
+const LINE_H_MIN: f64 = 18.0;
+/// The size of the Pod's status icon, and the width that it takes before the name.
+const MARK: f64 = 15.0;
+const MARK_W: f64 = 20.0;
+/// The width of a waiting Pod's pill apart from its name.
+const PILL_FRAME_W: f64 = 38.0;
 
 impl Drawing<'_> {
     pub(super) fn slider(&self) -> Option<&Handle> {
@@ -31,16 +44,17 @@ impl Drawing<'_> {
 pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) -> Option<Area> {
     scene.object(drawing.queue, well, WELL_RADIUS, &mut |painter, local| {
         painter.steel_well(local);
-        drawing.title(painter, local.inset(9.0), &drawing.queue.label);
+        drawing.title(painter, local.inset(TITLE_PADDING), &drawing.queue.label);
     });
 
     let title_h = if drawing.is_roomy { 30.0 } else { 24.0 };
-    let inside = well.below(well.y + title_h).padded(6.0, 6.0);
+    let inside = well.below(well.y + title_h).padded(PADDING, PADDING);
     let (trial, above) = inside.split_bottom(TRIAL_H, GAP + 1.0);
 
     let has_slider = drawing.slider().is_some();
     let is_apart = has_slider && !drawing.cycle.is_demo;
     let free = if is_apart { above } else { inside };
+    // The Pod's card is higher if it has the slider.
     let wanted_h: f64 = match (has_slider && !is_apart, drawing.is_roomy) {
         (true, true) => 148.0,
         (true, false) => 122.0,
@@ -60,21 +74,26 @@ pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) -> Opti
 
 /// Draws the queue from left to right, for a narrow pane.
 pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) {
-    let is_tall = well.h >= 80.0;
+    let is_tall = well.h >= TALL_ROW_FROM_H;
     scene.object(drawing.queue, well, WELL_RADIUS, &mut |painter, local| {
         painter.steel_well(local);
-        drawing.title(painter, Area { w: 50.0, ..local.inset(9.0) }, &drawing.queue.label);
+        drawing.title(
+            painter,
+            Area { w: ROW_TITLE_W, ..local.inset(TITLE_PADDING) },
+            &drawing.queue.label,
+        );
         if is_tall && (drawing.cycle.waiting > 0 || drawing.cycle.outcome == Outcome::Requeued) {
-            let at = (local.right() - 9.0, 14.0);
+            let at = (local.right() - TITLE_PADDING, 14.0);
             painter.label(at, 200.0, &drawing.queue.state.word, T12.right().ink(Ink::OnSteelQuiet));
         }
     });
 
-    let inside = match is_tall {
-        true => well.below(well.y + 22.0).padded(6.0, 6.0),
-        false => well.split_left(58.0, 0.0).1.padded(4.0, 3.0),
+    let inside = if is_tall {
+        well.below(well.y + 22.0).padded(PADDING, PADDING)
+    } else {
+        well.split_left(58.0, 0.0).1.padded(4.0, 3.0)
     };
-    let (trial, beside) = inside.split_right(inside.w * 0.48, GAP + 1.0);
+    let (trial, beside) = inside.split_right(inside.w * TRIAL_SHARE, GAP + 1.0);
     let has_slider = drawing.slider().is_some();
     let is_apart = has_slider && !drawing.cycle.is_demo;
 
@@ -128,68 +147,64 @@ fn draw_card(
 fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area: Area) {
     let cycle = drawing.cycle;
     // A long request wraps, and takes the line of the other one.
-    let wrapped = cycle
-        .request
-        .rsplit_once(' ')
-        .filter(|_| width_of(&cycle.request, T14.bold()) > area.w - 6.0);
+    let is_long = width_of(&cycle.request, T14.bold()) > area.w - 6.0;
+    let wrapped = if is_long { cycle.request.rsplit_once(' ') } else { None };
     let (request, below) = wrapped.unwrap_or((&cycle.request, &cycle.other_request));
     let below = if wrapped.is_none() && width_of(below, T12) > area.w { "" } else { below };
 
+    // Each line has its text, its styles and its share of the height.
     let lines: [(&str, &[TextStyle], f64); 3] = [
         (&pod.label, &[T18.bold(), T15.bold(), T13.bold(), T12.bold()], 1.2),
         (request, &[T24.bold(), T18.bold(), T14.bold(), T12.bold()], 1.3),
         (below, &[T12], 0.9),
     ];
     let lines = lines.into_iter().filter(|(text, ..)| !text.is_empty());
-    let lines: Vec<_> = lines.take(count_fitting(area.h, 18.0, 0.0).max(1)).collect();
+    let lines: Vec<_> = lines.take(count_fitting(area.h, LINE_H_MIN, 0.0).max(1)).collect();
     let weights: Vec<f64> = lines.iter().map(|(.., weight)| *weight).collect();
 
-    for (index, (row, (text, classes, _))) in area.rows(&weights, 0.0).iter().zip(lines).enumerate()
+    for (index, (row, (text, styles, _))) in area.rows(&weights, 0.0).iter().zip(lines).enumerate()
     {
-        let icon_w = if index == 0 { 20.0 } else { 0.0 };
-        let fits = |class: &TextStyle| {
-            width_of(text, *class) + icon_w <= row.w - 6.0 && class.size() <= row.h * 0.85
+        let icon_w = if index == 0 { MARK_W } else { 0.0 };
+        let fits = |style: &TextStyle| {
+            width_of(text, *style) + icon_w <= row.w - 6.0 && style.size() <= row.h * 0.85
         };
-        let fitting = classes.iter().copied().find(fits);
-        let class = fitting.unwrap_or(classes[classes.len() - 1]);
+        let fitting = styles.iter().copied().find(fits);
+        let style = fitting.unwrap_or(styles[styles.len() - 1]);
 
         // A long name takes the place of its icon.
         let icon_w = if fitting.is_some() { icon_w } else { 0.0 };
         let x = row.center_x() + icon_w / 2.0;
         if icon_w > 0.0 {
-            let left = x - width_of(text, class) / 2.0 - icon_w;
-            painter.mark(pod.state.mark, left, row.center_y() - 7.5, 15.0);
+            let left = x - width_of(text, style) / 2.0 - icon_w;
+            painter.mark(pod.state.mark, left, row.center_y() - MARK / 2.0, MARK);
         }
         let color = [Ink::Normal, Ink::Accent, Ink::Quiet][index];
-        painter.name((x, row.center_y()), row.w, text, class.centered().ink(color));
+        painter.name((x, row.center_y()), row.w, text, style.centered().ink(color));
     }
 }
 
 /// Draws the Pods that are next, with the first lowest, and counts the others.
 fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     const ARROW_H: f64 = 16.0;
+
     let (arrow, list) = area.split_bottom(ARROW_H, 0.0);
     let capacity = count_fitting(list.h.max(0.0), PILL_H, GAP);
     let waiting = drawing.cycle.waiting as usize;
     if waiting == 0 || capacity == 0 {
-        if area.h >= 16.0 && drawing.cycle.outcome != Outcome::None {
+        if area.h >= ARROW_H && drawing.cycle.outcome != Outcome::None {
             let at = (area.x + 3.0, area.y + if drawing.is_roomy { 3.0 } else { 6.0 });
-            scene.painter().label(
-                at,
-                area.w,
-                &drawing.queue.state.word,
-                T12.ink(Ink::OnSteelQuiet),
-            );
+            let style = T12.ink(Ink::OnSteelQuiet);
+            scene.painter().label(at, area.w, &drawing.queue.state.word, style);
         }
         return;
     }
 
-    let (x, y) = (arrow.center_x(), arrow.center_y());
+    let (x, y) = arrow.center();
     let triangle = format!("M{} {}h12l-6 9z", n(x - 6.0), n(y - 4.5));
     scene.painter().path(triangle, "steel-fill steel-idle");
 
     let mut pods = drawing.waiting();
-    pods.retain(|pod| width_of(&pod.label, T12.bold()) + 38.0 <= list.w);
+    pods.retain(|pod| width_of(&pod.label, T12.bold()) + PILL_FRAME_W <= list.w);
     let has_rest = waiting > pods.len().min(capacity);
     pods.truncate(capacity - usize::from(has_rest));
 
@@ -209,11 +224,6 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
             named => t!("scheduler-label-more", count = waiting - named),
         };
         scene.painter().raised(pill, PILL_H / 2.0, Look::Normal);
-        scene.painter().label(
-            (pill.center_x(), pill.center_y()),
-            pill.w - 8.0,
-            &text,
-            T12.bold().centered().quiet(),
-        );
+        scene.painter().label(pill.center(), pill.w - 8.0, &text, T12.bold().centered().quiet());
     }
 }

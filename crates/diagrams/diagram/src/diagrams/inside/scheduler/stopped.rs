@@ -11,23 +11,39 @@ use crate::style::{Ink, T13, T14, T15, T18};
 
 const PILL_H: f64 = 38.0;
 const GAP: f64 = 7.0;
+const PADDING: f64 = 10.0;
+const TITLE_H: f64 = 26.0;
+/// The share of the component that the Pending Pods get, above the notice and beside it.
+const PENDING_H_SHARE: f64 = 0.6;
+const PENDING_W_SHARE: f64 = 0.56;
+/// The size of the notice, and its height without the explanation.
+const NOTICE_W: f64 = 300.0;
+const NOTICE_H: f64 = 130.0;
+const SHORT_NOTICE_H: f64 = 66.0;
+const BUTTON_H: f64 = 40.0;
+const LARGE_TITLE_FROM_W: f64 = 260.0;
+const SLIDER_W: f64 = 150.0;
+const PILL_W_MIN: f64 = 110.0;
+/// What a pill saves by having no knob.
+const KNOB_W: f64 = 20.0;
 
 /// Draws the Pending Pods beside the notice and its Plug in button.
 pub fn draw(scene: &mut Scene, drawing: &Drawing<'_>, frame: &Frame<'_>) {
-    let inside = frame.body.padded(10.0, 10.0);
-    let (pending, notice) = match frame.is_narrow() {
-        true => inside.split_top(inside.h * 0.6, 6.0),
-        false => inside.split_left(inside.w * 0.56, 12.0),
+    let inside = frame.body.padded(PADDING, PADDING);
+    let (pending, notice) = if frame.is_narrow() {
+        inside.split_top(inside.h * PENDING_H_SHARE, 6.0)
+    } else {
+        inside.split_left(inside.w * PENDING_W_SHARE, 12.0)
     };
     draw_pending(scene, drawing, pending);
 
-    let has_effect = notice.h >= 130.0;
-    let notice = notice.centered(300.0, if has_effect { 130.0 } else { 66.0 });
-    let (title, rest) = notice.split_top(26.0, 0.0);
-    let (button, effect) = rest.split_bottom(40.0, 6.0);
+    let has_effect = notice.h >= NOTICE_H;
+    let notice = notice.centered(NOTICE_W, if has_effect { NOTICE_H } else { SHORT_NOTICE_H });
+    let (title, rest) = notice.split_top(TITLE_H, 0.0);
+    let (button, effect) = rest.split_bottom(BUTTON_H, 6.0);
 
     let painter = scene.painter();
-    let size = if title.w >= 260.0 { T18 } else { T14 };
+    let size = if title.w >= LARGE_TITLE_FROM_W { T18 } else { T14 };
     painter.paragraph(title, t!("scheduler-label-stopped"), size.bold().ink(Ink::Failed));
     if has_effect {
         painter.paragraph(effect, t!("scheduler-label-stopped-effect"), T13.quiet());
@@ -40,23 +56,19 @@ fn draw_pending(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let count = drawing.cycle.waiting as usize;
     scene.object(drawing.queue, area, REGION_RADIUS, &mut |painter, local| {
         painter.region(local, Look::Normal);
-        painter.label(
-            (12.0, 18.0),
-            local.w - 24.0,
-            &t!("scheduler-label-pending", count),
-            T15.bold(),
-        );
+        let title = t!("scheduler-label-pending", count);
+        painter.label((12.0, 18.0), local.w - 24.0, &title, T15.bold());
     });
 
-    let mut list = area.below(area.y + 26.0).padded(10.0, 8.0);
+    let mut list = area.below(area.y + TITLE_H).padded(PADDING, 8.0);
     if drawing.slider().is_some() && list.h >= TRIAL_H + PILL_H + GAP {
         let (trial, above) = list.split_bottom(TRIAL_H, GAP);
-        draw_slider(scene.painter(), drawing, Area { w: 150.0, ..trial }, true);
+        draw_slider(scene.painter(), drawing, Area { w: SLIDER_W, ..trial }, true);
         list = above;
     }
 
     let mut pods = drawing.waiting();
-    let widest = pods.iter().map(|pod| pill_width(pod, PILL_H) - 20.0).fold(110.0, f64::max);
+    let widest = pods.iter().map(|pod| pill_width(pod, PILL_H) - KNOB_W).fold(PILL_W_MIN, f64::max);
     let columns = count_fitting(list.w, widest, GAP).max(1);
     let capacity = columns * count_fitting(list.h.max(0.0), PILL_H, GAP);
     if count > pods.len().min(capacity) {
