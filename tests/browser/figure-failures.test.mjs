@@ -65,9 +65,12 @@ test("a frame that another origin refuses gets the possible causes", (t) =>
 test("the article's own policy is named", (t) =>
   check(t, { articleHeaders: { "Content-Security-Policy": "frame-src 'none'" } }, /Add http:\/\/127\.0\.0\.1:\d+ to its frame-src/));
 
-for (const [name, lacks] of Object.entries({ "the frame's script": /^\/figure-/, "the simulator": /^\/worker_bg-/, "the scene's file": /^\/late-files\/scene\./ })) {
+for (const [name, lacks] of Object.entries({ "the frame's script": /^\/figure-/, "the scene's file": /^\/late-files\/scene\./ })) {
   test(`a server without ${name} is reported`, (t) => check(t, { host: { lacks } }, /A file that this figure needs is missing from http/));
 }
+
+test("a server without the simulator is reported", (t) =>
+  check(t, { host: { lacks: /^\/worker_bg-/ } }, /^Orrery's simulator didn't start: \S*worker_bg-\S+ did not arrive: 404/));
 
 test("a scene's file in src gets the way to its link", (t) => check(t, { attributes: 'src="https://example.org/tea.yaml?raw=1"' }, /orrery link FILE/));
 
@@ -75,6 +78,7 @@ test("a damaged scene says so", (t) => check(t, { attributes: 'stages="2 1" src=
 
 test("the embed code of an own scene", async (t) => {
   const { page: own, release } = await play();
+  await own.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await drop(own, { "tea.yaml": SCENE });
   await advanceUntil(own, own.locator(".drawing [data-key='pod/default/tea']"));
   await own.locator("#present-more summary").click();

@@ -11,7 +11,7 @@ use crate::licenses::{self, Artifact};
 use crate::process;
 
 /// The modules whose type declarations are generated from their JSDoc comments.
-const ENTRY_POINTS: [&str; 3] = ["index.js", "remark.js", "markdown-it.js"];
+const ENTRY_POINTS: [&str; 4] = ["index.js", "remark.js", "markdown-it.js", "reveal.js"];
 
 /// Runs `cargo xtask package`.
 pub fn run(mut args: lexopt::Parser) -> Result<()> {
