@@ -189,7 +189,7 @@ scene:
       show: [container/*]
       output: true
       timeline:
-      - {at: 500ms, run: "kubectl describe pod web-c | grep -o 'web:v11: not found'"}
+      - {at: 500ms, run: kubectl describe pod web-c}
       duration: 2s
       checks:
       - script: kubectl describe pod web-c | grep -q 'Failed to pull.*not found'
