@@ -1,12 +1,12 @@
 // @ts-check
-// The wiring of a scene file: its address, and the way to the editor and back.
+// The wiring of a scene file: its address, the way to the editor and back, and its preview.
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { replaceText } from "./editor-text.mjs";
 import { autosaved, drop, keys, present, storedRuns } from "./hands.mjs";
-import { assertQuiet, close, open, play, press, type } from "./harness.mjs";
+import { assertQuiet, close, open, openTab, play, press, type } from "./harness.mjs";
 
 after(close);
 
@@ -63,6 +63,35 @@ test("a copy of a scene plays from the editor, and Exit returns to its text, eve
 
   await page.locator("#leave").click();
   await advanceUntil(page, editor.getByText("The cluster is empty."));
+  assertQuiet(opened);
+});
+
+test("the editor shows the stage under the cursor, inserts a clicked part and marks a mistake, beside the user's cluster", async () => {
+  const opened = await play();
+  const { page } = opened;
+  await type(page, "kubectl run mine --image=nginx");
+  await openTab(page, "Files");
+  const editor = page.locator(".cm-content");
+  const sentence = page.locator(".scene-preview-sentence");
+  await replaceText(editor, `${FILE}  - text: It runs as\n    run: kubectl get pod coffee`);
+
+  await advanceUntil(page, page.locator(".explanation", { hasText: 'pods "coffee" not found' }));
+  assert.deepEqual(await page.locator(".cm-line.mistaken").allTextContents(), ["    run: kubectl get pod coffee"]);
+  await editor.getByText("The cluster is empty.").click();
+  await sentence.getByText("The cluster is empty.").waitFor();
+  await editor.getByText("It runs as").click();
+  await keys(page, "End");
+  await page.locator('[data-part="pod/default/tea"]').click();
+  await editor.getByText("It runs as [tea](pod/default/tea)").waitFor();
+  await advanceUntil(page, sentence.locator(".part-1", { hasText: "tea" }));
+
+  await page.keyboard.type(": [");
+  await advanceUntil(page, page.getByText("Last picture before the error"));
+  assert.equal(await sentence.textContent(), "It runs as tea");
+
+  await page.locator(".tab-bar [data-tab=terminal]").click();
+  await advanceUntil(page, page.locator('.stage [data-key="pod/default/mine"]'));
+  assert.equal(await page.locator('[data-key="pod/default/tea"]').count(), 0);
   assertQuiet(opened);
 });
 

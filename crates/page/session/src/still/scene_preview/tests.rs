@@ -1,5 +1,7 @@
 //! Tests the lines of mistakes and stages, and the parts that the pictures offer.
 
+use protocol::ROWS;
+
 use super::*;
 use crate::check_scene;
 
@@ -60,7 +62,7 @@ fn a_failing_command_is_marked() {
   - text: C
     timeline:
     - {at: 0, run: sleep 3; false} # ! exited with code 1
-    - {at: 1s, run: ls}
+    - {at: 1s, run: sleep 5}
 ",
     );
 }
@@ -207,20 +209,22 @@ fn the_check_accepts_every_part_that_a_picture_offers() {
   - text: A
     run: [kubectl create deployment web --image=nginx, kubectl expose deployment web --port=80]
 ";
-    let step = |view: protocol::View, parts: &[&str]| {
-        let name = view.row().name;
-        format!("  - {{text: A, view: {{diagram: {name}}}, show: {parts:?}}}\n")
+    let step = |diagram: &str, parts: Vec<String>| {
+        format!("  - {{text: A, view: {{diagram: {diagram}}}, show: {parts:?}}}\n")
     };
-    let views = protocol::ROWS.iter().filter_map(|row| protocol::View::named(row.name));
-    let views = Vec::from_iter(views);
-    let plain: String = views.iter().map(|view| step(*view, &[])).collect();
+    let plain: String = ROWS.iter().map(|row| step(row.name, Vec::new())).collect();
     let (pictures, _) = preview(&format!("{HEAD}{setup}{plain}"));
 
     let mut text = format!("{HEAD}{setup}");
-    for (view, picture) in views.iter().zip(&pictures[1..]) {
-        let attributes = picture.drawing.split("data-part=\"").skip(1);
-        text += &step(*view, &Vec::from_iter(attributes.filter_map(|rest| rest.split('"').next())));
+    for (row, picture) in ROWS.iter().zip(&pictures[1..]) {
+        text += &step(row.name, offered_parts(picture));
     }
     assert!(text.contains("\"node/node-1\"") && text.contains("web@spec.selector"), "{text}");
     assert_eq!(preview(&text).1, []);
+}
+
+fn offered_parts(picture: &StagePicture) -> Vec<String> {
+    let attributes = picture.drawing.split("data-part=\"").skip(1);
+    let values = attributes.filter_map(|rest| rest.split('"').next());
+    values.map(|value| value.replace("&gt;", ">")).collect()
 }
