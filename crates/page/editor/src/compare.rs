@@ -76,10 +76,12 @@ fn differences(document: &Document, cluster: &Cluster) -> Vec<(String, String)> 
         return Vec::new();
     };
     let (namespace, name) = (text(&["metadata", "namespace"]), text(&["metadata", "name"]));
-    let namespace = match info.namespaced {
-        true if namespace.is_empty() => "default",
-        true => namespace,
-        false => "",
+    let namespace = if !info.namespaced {
+        ""
+    } else if namespace.is_empty() {
+        "default"
+    } else {
+        namespace
     };
     let Some(live) = cluster.server().get(info, namespace, name) else {
         return vec![("metadata.name".into(), t!("live-diff-new-object").into())];

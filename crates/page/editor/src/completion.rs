@@ -67,14 +67,16 @@ impl Cursor<'_> {
         let Some(schema) = self.schema(indent) else {
             // In a document without a kind, offer the manifest templates.
             let is_new = indent == 0 && structure::root(self.lines, "kind").is_empty();
-            let offered = templates().into_iter().filter(|_| is_new);
+            if !is_new {
+                return Vec::new();
+            }
             let offer = |template: protocol::Template| Hint {
                 label: template.kind,
                 text: template.text,
                 detail: t!("completion-template").into(),
                 about: template.about,
             };
-            return offered.map(offer).collect();
+            return templates().into_iter().map(offer).collect();
         };
 
         let above = structure::above(self.lines, self.at, indent);
@@ -94,9 +96,10 @@ impl Cursor<'_> {
             hints.push(Hint {
                 label: field.name.into(),
                 text: format!("{}:{inner}", field.name),
-                detail: match field.required {
-                    true => t!("completion-required", schema = type_name),
-                    false => type_name,
+                detail: if field.required {
+                    t!("completion-required", schema = type_name)
+                } else {
+                    type_name
                 },
                 about: self.describe(&above, schema, field.name),
             });

@@ -109,7 +109,9 @@ mod tests {
         }
 
         let mut schemas = Vec::new();
-        api::KINDS.iter().for_each(|info| walk(info.schema, &mut schemas));
+        for info in api::KINDS {
+            walk(info.schema, &mut schemas);
+        }
 
         for line in assets::text("values.txt").lines() {
             let (name, values) = line.split_once(": ").unwrap();

@@ -52,23 +52,24 @@ pub fn start(line: &str) -> usize {
 
 /// Returns the other keys of the mapping whose keys start at column `indent` of `line`.
 pub fn sibling_keys<'a>(lines: &[&'a str], line: usize, indent: usize) -> Vec<&'a str> {
-    let mut keys = Vec::new();
-    // Collects a line's key, and returns whether the mapping continues past that line.
-    let mut take = |text: &'a str, up: bool| {
-        let levels = levels(text);
-        let index = levels.iter().position(|level| level.indent == indent && level.key.is_some());
-        let begins = levels.first().is_some_and(|level| level.indent < indent);
-        if let Some(index) = index.filter(|_| up || !begins) {
-            keys.extend(levels[index].key);
-        }
-        !begins
+    let key_on = |text: &'a str| {
+        levels(text).into_iter().find(|level| level.indent == indent && level.key.is_some())?.key
     };
-    // A list item starts on the line of its first key.
-    let is_first = levels(lines[line]).first().is_some_and(|level| level.indent < indent);
-    if !is_first {
-        lines[..line].iter().rev().take_while(|text| take(text, true)).count();
+    let is_outer = |text: &str| levels(text).first().is_some_and(|level| level.indent < indent);
+
+    // A list item starts on the line of its first key, so that line belongs to the mapping.
+    let mut keys = Vec::new();
+    if !is_outer(lines[line]) {
+        for text in lines[..line].iter().rev() {
+            keys.extend(key_on(text));
+            if is_outer(text) {
+                break;
+            }
+        }
     }
-    lines[line + 1..].iter().take_while(|text| take(text, false)).count();
+
+    let below = lines[line + 1..].iter().take_while(|text| !is_outer(text));
+    keys.extend(below.filter_map(|text| key_on(text)));
     keys
 }
 

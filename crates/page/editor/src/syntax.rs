@@ -22,12 +22,12 @@ pub fn syntax_problems(text: &str) -> Vec<Problem> {
         _ => reported,
     };
     let advice = mistake.map(|mistake| {
-        let pair =
-            pair_with_equals_sign(text, line).filter(|_| mistake.kind == MistakeKind::MissingColon);
-        match pair {
-            Some((key, value)) => t!("advice-equals-sign", key, value),
-            None => scenario::explain_mistake(mistake.kind),
+        if mistake.kind == MistakeKind::MissingColon
+            && let Some((key, value)) = pair_with_equals_sign(text, line)
+        {
+            return t!("advice-equals-sign", key, value);
         }
+        scenario::explain_mistake(mistake.kind)
     });
     vec![Problem {
         line: line as u32,

@@ -41,12 +41,12 @@ impl Draft {
     /// Opens a lesson file, which doesn't have to be valid as long as it's a YAML mapping.
     pub fn open(file: &str) -> Result<Draft, String> {
         let lesson = parse_yaml(file)?;
-        match text_at(&lesson, &["apiVersion"]).starts_with("orrery.dev/")
-            && is_among(text_at(&lesson, &["kind"]), "Lesson Scenario")
-        {
-            true => Ok(Draft::from_json(lesson)),
-            false => Err(t!("draft-not-a-lesson").into()),
+        let is_lesson = text_at(&lesson, &["apiVersion"]).starts_with("orrery.dev/")
+            && is_among(text_at(&lesson, &["kind"]), "Lesson Scenario");
+        if !is_lesson {
+            return Err(t!("draft-not-a-lesson").into());
         }
+        Ok(Draft::from_json(lesson))
     }
 
     /// Restores a draft from [`Draft::as_json`].
@@ -64,8 +64,8 @@ impl Draft {
 
     /// Returns the title, or a default one.
     pub fn title(&self) -> &str {
-        let given = ["title", "name"].map(|key| text_at(&self.lesson, &["metadata", key]).trim());
-        given.into_iter().find(|title| !title.is_empty()).unwrap_or(t!("draft-default-title"))
+        let titles = ["title", "name"].map(|key| text_at(&self.lesson, &["metadata", key]).trim());
+        titles.into_iter().find(|title| !title.is_empty()).unwrap_or(t!("draft-default-title"))
     }
 
     /// Returns the steps.
@@ -136,7 +136,9 @@ impl Draft {
 
         // A wrong check in an earlier step must not keep the author from working on this one.
         let rehearsal = Rehearsal::from_solutions(&Rc::new(lesson.clone()), step).or_else(|| {
-            lesson.steps.iter_mut().for_each(|step| step.checks.clear());
+            for step in &mut lesson.steps {
+                step.checks.clear();
+            }
             Rehearsal::from_solutions(&Rc::new(lesson), step)
         });
         let mut cluster = rehearsal.ok_or(t!("draft-does-not-start"))?.cluster().clone();
@@ -203,7 +205,9 @@ fn export_step(step: &mut Json) {
 
     let checks = list_mut(step, "checks");
     checks.retain(|check| check.get(OFF).is_none());
-    checks.iter_mut().for_each(|check| drop(check.remove(SOURCE)));
+    for check in checks.iter_mut() {
+        check.remove(SOURCE);
+    }
     if !checks.is_empty() {
         step.remove("unchecked");
     } else if items_at(step, &["solution"]).is_empty() || step.get("quiz").is_some() {

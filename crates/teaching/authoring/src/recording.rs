@@ -370,7 +370,9 @@ fn remove_order_directives(patch: &mut Json) {
     match patch {
         Json::Object(fields) => {
             fields.retain(|(key, _)| !key.starts_with("$setElementOrder"));
-            fields.iter_mut().for_each(|(_, value)| remove_order_directives(value));
+            for (_, value) in fields.iter_mut() {
+                remove_order_directives(value);
+            }
         }
         Json::Array(items) => items.iter_mut().for_each(remove_order_directives),
         _ => {}

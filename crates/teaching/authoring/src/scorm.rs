@@ -68,9 +68,8 @@ fn manifest(name: &str, title: &str, files: &[&str]) -> String {
 /// Percent-encodes a file path as a URL relative to the package.
 fn address(file: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~@/".contains(&byte);
-    let part = |byte: u8| match is_plain(byte) {
-        true => char::from(byte).to_string(),
-        false => format!("%{byte:02X}"),
+    let part = |byte: u8| {
+        if is_plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }
     };
     file.bytes().map(part).collect()
 }

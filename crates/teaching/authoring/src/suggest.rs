@@ -61,7 +61,9 @@ pub(crate) fn suggest(cluster: &mut Cluster, solution: &[TimelineEvent]) -> Vec<
 
     let needs_action = |found: &Suggestion| found.is_on && found.check.get("keep").is_none();
     if !suggester.found.iter().any(needs_action) {
-        suggester.found.iter_mut().for_each(|found| found.is_on = true);
+        for suggestion in &mut suggester.found {
+            suggestion.is_on = true;
+        }
     }
     if !suggester.found.iter().any(needs_action) {
         behavior::suggest_command(solution, &mut suggester);
@@ -80,7 +82,9 @@ pub(crate) fn play(cluster: &mut Cluster, solution: &[TimelineEvent]) -> Vec<Obj
                 commands::with_stdin("kubectl apply -f -", manifests)
             }
             TimelineEvent::Fail(_) | TimelineEvent::Fix(_) => {
-                action.command().into_iter().for_each(|command| cluster.command(command));
+                if let Some(command) = action.command() {
+                    cluster.command(command);
+                }
                 continue;
             }
         };

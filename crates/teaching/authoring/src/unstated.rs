@@ -112,7 +112,9 @@ fn requirements(check: &Check) -> Vec<String> {
         Goal::Any(checks) => {
             let mut alternatives = checks.iter().map(requirements);
             required = alternatives.next().unwrap_or_default();
-            alternatives.for_each(|other| required.retain(|name| other.contains(name)));
+            for alternative in alternatives {
+                required.retain(|name| alternative.contains(name));
+            }
         }
         _ => {}
     }
@@ -121,7 +123,9 @@ fn requirements(check: &Check) -> Vec<String> {
 
 /// Adds the names and spellings in the value of the field `parent`.
 fn collect(parent: &str, pattern: &Json, required: &mut Vec<String>) {
-    pattern.items().iter().for_each(|item| collect(parent, item, required));
+    for item in pattern.items() {
+        collect(parent, item, required);
+    }
 
     for (key, value) in pattern.fields() {
         if value.is_null() || is_among(key, "status $not $anyOf $matches") {

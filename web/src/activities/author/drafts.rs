@@ -53,9 +53,11 @@ pub fn MyLessons(props: &MyLessonsProps) -> Html {
 pub fn use_old_recorder_fields(draft: &DraftView, bus: &Bus) {
     let (step, send) = (draft.selected, bus.send.clone());
     use_effect_with((), move |()| {
-        let Some(index) = step.filter(|_| !location::hash().starts_with(location::DRAFT)) else {
+        if location::hash().starts_with(location::DRAFT) {
             return;
-        };
+        }
+        let Some(index) = step else { return };
+
         let take = |name| {
             let text = storage::get(name).filter(|text| !text.is_empty())?;
             storage::set_for_tab(name, "");

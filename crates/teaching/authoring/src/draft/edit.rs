@@ -160,9 +160,10 @@ fn delete(step: &mut Json, field: DraftField) {
 
 /// Reads a solution that is written as a YAML list or as a shell script.
 pub(super) fn parse_solution(text: &str) -> Result<Json, String> {
-    match text.trim_start().starts_with("- ") {
-        true => parse_yaml(text),
-        false => Ok(course::commands::split(text).into_iter().map(Json::from).collect()),
+    if text.trim_start().starts_with("- ") {
+        parse_yaml(text)
+    } else {
+        Ok(course::commands::split(text).into_iter().map(Json::from).collect())
     }
 }
 
@@ -210,6 +211,8 @@ fn replace_fields(parent: &mut Json, kept: &str, yaml: &str) -> Result<(), Strin
         return Err(t!("draft-not-a-mapping").into());
     };
     parent.fields_mut().retain(|(key, _)| is_among(key, kept));
-    fields.into_iter().for_each(|(key, value)| parent.set(key, value));
+    for (key, value) in fields {
+        parent.set(key, value);
+    }
     Ok(())
 }

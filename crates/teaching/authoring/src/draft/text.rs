@@ -57,5 +57,8 @@ impl StepText {
 
 /// Returns the label, with its brackets, if a line defines an embedded image.
 fn image_label(line: &str) -> Option<&str> {
-    line.find(IMAGE_DEFINITION).filter(|_| line.starts_with('[')).map(|end| &line[..=end])
+    if !line.starts_with('[') {
+        return None;
+    }
+    line.find(IMAGE_DEFINITION).map(|end| &line[..=end])
 }

@@ -147,9 +147,10 @@ fn other_fields(key: &str, parent: &Json, controls: &str) -> String {
 /// Returns a solution as a script, or as YAML if a script can't express it.
 fn solution_text(actions: &[Json]) -> String {
     let script = actions.iter().map(plain).collect::<Vec<_>>().join("\n");
-    match parse_solution(&script).is_ok_and(|parsed| parsed.items() == actions) {
-        true => script,
-        false => yaml::write("solution", &actions.to_vec().into()),
+    if parse_solution(&script).is_ok_and(|parsed| parsed.items() == actions) {
+        script
+    } else {
+        yaml::write("solution", &actions.to_vec().into())
     }
 }
 

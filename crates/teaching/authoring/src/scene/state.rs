@@ -42,7 +42,7 @@ impl State {
 
     /// Returns the name of an object that differs between two states.
     pub fn difference<'a>(&'a self, other: &'a State) -> Option<&'a str> {
-        let same = self.0.iter().zip(&other.0).take_while(|(one, other)| one == other).count();
+        let same = self.0.iter().zip(&other.0).take_while(|(left, right)| left == right).count();
         let first = self.0.get(same).into_iter().chain(other.0.get(same)).min()?;
         Some(&first.0)
     }

@@ -73,9 +73,10 @@ fn suggest_fault(fault: &Fault, is_fixed: bool, suggester: &mut Suggester<'_>) {
         }
         Fault::Node(node) | Fault::Link(node) | Fault::Machine(node) => {
             let name = format!("Node {node}");
-            let (status, text) = match is_fixed {
-                true => ("True", t!("suggest-ready", name)),
-                false => ("Unknown", t!("suggest-unreachable", name)),
+            let (status, text) = if is_fixed {
+                ("True", t!("suggest-ready", name))
+            } else {
+                ("Unknown", t!("suggest-unreachable", name))
             };
             let condition = object(&[("type", "Ready".into()), ("status", status.into())]);
             let pattern = object(&[
@@ -220,16 +221,17 @@ pub(super) fn suggest_files(solution: &[TimelineEvent], suggester: &mut Suggeste
 
         suggester.source = name.into();
         let quoted = commands::quote(&path);
-        let check = match is_comparable(&contents) {
-            true => object(&[
+        let check = if is_comparable(&contents) {
+            object(&[
                 ("script", format!("cat {quoted}").into()),
                 ("output", contents.trim().into()),
                 ("text", t!("suggest-file-contents", name = word).into()),
-            ]),
-            false => object(&[
+            ])
+        } else {
+            object(&[
                 ("script", format!("test -s {quoted}").into()),
                 ("text", t!("suggest-file", name = word).into()),
-            ]),
+            ])
         };
         suggester.offer(check, Offer::Required);
     }

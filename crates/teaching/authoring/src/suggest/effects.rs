@@ -144,9 +144,9 @@ pub(super) fn grants(role: &Json, namespace: &str) -> Option<Vec<Json>> {
 
         let mut permission =
             object(&[("verbs", rule.get("verbs")?.clone()), ("resources", resources.into())]);
-        rule.get("resourceNames")
-            .into_iter()
-            .for_each(|names| permission.set("names", names.clone()));
+        if let Some(names) = rule.get("resourceNames") {
+            permission.set("names", names.clone());
+        }
         if !namespace.is_empty() {
             permission.set("namespace", namespace);
         }
@@ -176,7 +176,9 @@ fn connections(policy: &Json) -> Option<Json> {
             }
             if let Some(ports) = rule.get("ports") {
                 let ports = ports.items().iter().map(port).collect::<Option<Vec<_>>>()?;
-                peers.iter_mut().for_each(|peer| peer.set("ports", ports.clone()));
+                for peer in &mut peers {
+                    peer.set("ports", ports.clone());
+                }
             }
             allowed.append(&mut peers);
         }

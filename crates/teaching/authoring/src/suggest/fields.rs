@@ -157,7 +157,7 @@ impl Walker<'_, '_> {
         let name = &self.subject.name;
         let mut item = chosen.clone();
         let label =
-            is_among(list, "ports volumes volumeMounts").then(|| item.remove("name")).flatten();
+            if is_among(list, "ports volumes volumeMounts") { item.remove("name") } else { None };
         let mut item = pattern("", &item);
 
         let mut text = None;
@@ -181,7 +181,9 @@ impl Walker<'_, '_> {
         }
         self.offer(&wrap(item), text, Offer::Required);
 
-        if let Some(label) = label.filter(|_| list == "ports") {
+        if list == "ports"
+            && let Some(label) = label
+        {
             let text = t!("suggest-port-name", name, port = plain(&label));
             self.offer(&wrap(nested(&["name"], label)), Some(text), Offer::Optional);
         }
@@ -202,9 +204,10 @@ impl Walker<'_, '_> {
     /// Returns whether an item of `env` or `envFrom` has a check that accepts the other form too.
     fn variable_source(&mut self, item: &Json, wrap: Wrap<'_>) -> bool {
         let is_secret = item.get("secretRef").or(item.at(&["valueFrom", "secretKeyRef"])).is_some();
-        let (kind, whole, single) = match is_secret {
-            true => ("Secret", "secretRef", "secretKeyRef"),
-            false => ("ConfigMap", "configMapRef", "configMapKeyRef"),
+        let (kind, whole, single) = if is_secret {
+            ("Secret", "secretRef", "secretKeyRef")
+        } else {
+            ("ConfigMap", "configMapRef", "configMapKeyRef")
         };
         let Some(reference) = item.get(whole).or(item.at(&["valueFrom", single])) else {
             return false;

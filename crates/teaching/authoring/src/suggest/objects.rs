@@ -104,7 +104,9 @@ impl Subject {
         });
 
         let mut check = object(&[("expect", pattern)]);
-        text.into_iter().for_each(|text| check.set("text", text));
+        if let Some(text) = text {
+            check.set("text", text);
+        }
         check
     }
 }
@@ -181,9 +183,10 @@ fn desired_state(stored: &Json) -> Json {
 /// Returns the check for deleting an object that its controller replaces.
 fn deletion(change: &ObjectChange, stored: &Json, subject: &Subject) -> Json {
     let mut history = object(&[("event", "Deleted".into()), ("kind", change.kind.kind.into())]);
-    match crate::run_specific::is_run_specific(&change.key.name) {
-        true => history.set("selector", commands::selector(stored.at(&["metadata", "labels"]))),
-        false => history.set("name", change.key.name.clone()),
+    if crate::run_specific::is_run_specific(&change.key.name) {
+        history.set("selector", commands::selector(stored.at(&["metadata", "labels"])));
+    } else {
+        history.set("name", change.key.name.clone());
     }
     if let Some(namespace) = subject.identity.at(&["metadata", "namespace"]) {
         history.set("namespace", namespace.clone());

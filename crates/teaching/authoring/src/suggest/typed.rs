@@ -153,12 +153,12 @@ impl Selection<'_> {
         let written = written.map(Json::items).unwrap_or_default();
         for (index, item) in value.items().iter().enumerate() {
             let has_name = |other: &&Json| other.get("name") == item.get("name");
-            let written = written
-                .get(index)
-                .filter(has_name)
-                .or(written.iter().find(has_name).filter(|_| item.get("name").is_some()));
+            let mut written_item = written.get(index).filter(has_name);
+            if written_item.is_none() && item.get("name").is_some() {
+                written_item = written.iter().find(has_name);
+            }
             self.path.push(Segment::Index(index));
-            items.push(self.visit(item, written).unwrap_or(Json::Null));
+            items.push(self.visit(item, written_item).unwrap_or(Json::Null));
             self.path.pop();
         }
         items.iter().any(|item| !item.is_null()).then_some(Json::Array(items))

@@ -67,7 +67,9 @@ pub(super) fn remove_credentials(draft: &mut Draft, workspace: &Workspace) {
         .filter(|(name, text)| is_credential_file(name) && is_original(*name, *text))
         .map(|(name, _)| name.to_owned())
         .collect();
-    credentials.iter().for_each(|name| draft.remove_starter_file(name));
+    for name in &credentials {
+        draft.remove_starter_file(name);
+    }
 }
 
 /// The unedited files of opened folders that the author's commands have read. A solution doesn't

@@ -37,16 +37,20 @@ pub(crate) fn open(
         },
     };
 
-    // If the lesson's cluster doesn't start, the editor is the place to fix that.
-    let started = first_run(&draft).ok();
     let mut editor = LessonEditor::new(draft);
-    if started.is_some() {
-        editor.position =
-            Some(Position { fingerprint: editor.draft.fingerprint(0), log_length: 0 });
-        editor.recording = (*source == DraftSource::Cluster).then(Recording::default);
-    }
+    let run = match first_run(&editor.draft) {
+        Ok(run) => {
+            editor.position =
+                Some(Position { fingerprint: editor.draft.fingerprint(0), log_length: 0 });
+            if *source == DraftSource::Cluster {
+                editor.recording = Some(Recording::default());
+            }
+            run
+        }
+        // If the lesson's cluster doesn't start, the editor is the place to fix that.
+        Err(_) => Run::default_cluster(),
+    };
 
-    let run = started.unwrap_or_else(Run::default_cluster);
     let next = NextRun { run, scene: None, editor: Some(editor) };
     Ok(Some((next, files::left_out_notice(&left_out))))
 }
