@@ -42,5 +42,5 @@ manifest-more-lines =
 scene-preview-stage =
     { $count ->
         [one] Schritt { $step }
-       *[other] Schritt { $step }, Stufe { $stage } von { $count }
+       *[other] Schritt { $step }, Stufe { $stage }
     }

@@ -42,5 +42,5 @@ manifest-more-lines =
 scene-preview-stage =
     { $count ->
         [one] Step { $step }
-       *[other] Step { $step }, stage { $stage } of { $count }
+       *[other] Step { $step }, stage { $stage }
     }

@@ -204,13 +204,14 @@ fn scene_check(check: &SceneCheck) -> Html {
         SceneCheck::Done(mistakes) => mistakes,
     };
 
-    let mut lines: Vec<u32> = mistakes.iter().map(|mistake| mistake.line).collect();
-    lines.dedup();
+    let mut positions =
+        Vec::from_iter(mistakes.iter().map(|mistake| (mistake.line, mistake.column)));
+    positions.dedup_by_key(|(line, _)| *line);
     html! {
         <>
             <strong>{ t!("web-scene-check-mistakes", count = mistakes.len()) }</strong>
-            for line in lines {
-                <button type="button" class="link" data-line={line.to_string()} data-column="0">{ t!("web-editor-line", line) }</button>
+            for (line, column) in positions {
+                <button type="button" class="link" data-line={line.to_string()} data-column={column.to_string()}>{ t!("web-editor-line", line) }</button>
             }
         </>
     }

@@ -77,12 +77,10 @@ impl<'a> Split<'a> {
 
     /// Names a part in a sentence. The selection becomes its words.
     fn with_mention(self, part: &str) -> Edited {
-        if let Some((_, earlier_parts)) = self.before.rsplit_once("](")
-            && !earlier_parts.contains(')')
+        if let Some((_, parts)) = self.before.rsplit_once("](")
+            && !parts.contains(')')
         {
-            let earlier_parts = earlier_parts.trim_end();
-            let is_next = !earlier_parts.is_empty() && !earlier_parts.ends_with('|');
-            return self.with(&format!("{}{part}", if is_next { " | " } else { "" }));
+            return self.with_alternative(part);
         }
         if !self.selected.is_empty() {
             return self.with(&format!("[{}]({part})", self.selected));
@@ -92,6 +90,18 @@ impl<'a> Split<'a> {
         let space_before = if follows_word { " " } else { "" };
         let space_after = if self.after.starts_with(char::is_alphanumeric) { " " } else { "" };
         self.with(&format!("{space_before}[{}]({part}){space_after}", name_of(part)))
+    }
+
+    /// Replaces the selection in the parentheses of a mention, or else adds a part at their end.
+    fn with_alternative(self, part: &str) -> Edited {
+        if !self.selected.is_empty() {
+            return self.with(part);
+        }
+
+        let (rest, after) = self.after.split_at(self.after.find(')').unwrap_or(0));
+        let before = format!("{}{rest}", self.before);
+        let separator = if before.trim_end().ends_with(['(', '|']) { "" } else { " | " };
+        Edited { before: format!("{before}{separator}{part}"), after: after.into() }
     }
 
     /// Replaces the selection in a list in brackets, or else adds a part at its end.
@@ -108,11 +118,11 @@ impl<'a> Split<'a> {
     }
 }
 
-/// Returns the words that a part gets in a sentence: its field's last key, or its object's name.
+/// Returns the words that a part gets in a sentence: the end of its field's path, or of its key.
 fn name_of(part: &str) -> &str {
     match part.split_once('@') {
         Some((_, path)) => protocol::Field::steps(path).last().unwrap_or(path),
-        None => protocol::object_of(part).rsplit('/').next().unwrap_or(part),
+        None => part.rsplit(['/', '#']).next().unwrap_or(part),
     }
 }
 
@@ -257,7 +267,7 @@ mod tests {
     fn a_mention_gets_only_the_part() {
         check("text: A [Pod](^) runs.", POD, "text: A [Pod](pod/default/a^) runs.");
         check("text: A [Pod](^typo^)", POD, "text: A [Pod](pod/default/a^)");
-        check("text: Two [Pods](b^)", POD, "text: Two [Pods](b | pod/default/a^)");
+        check("text: Two [Pods](b^c).", POD, "text: Two [Pods](bc | pod/default/a^).");
     }
 
     #[test]

@@ -6,7 +6,7 @@ mod tests;
 use diagram::Size;
 use diagram::still::{Still, sentence_html, symbols};
 use i18n::t;
-use protocol::{PreviewMessage, PreviewRequest, Problem, StagePicture};
+use protocol::{PreviewMessage, PreviewRequest, Problem, SceneAddress, StagePicture};
 use scenario::{Scene, SceneMistake, SceneSourceMap};
 
 use super::scene_check::review;
@@ -40,13 +40,6 @@ fn picture(
     pane: Size,
 ) -> StagePicture {
     let (address, stage) = scene.stages(0).nth(index).expect("the scene has this stage");
-    let step = &scene.outline.steps[address.step];
-    let title = t!(
-        "scene-preview-stage",
-        step = step.name,
-        stage = address.stage + 1,
-        count = step.stages.len()
-    );
 
     // The check plays on from one step to the next, but each step starts without a command.
     let step_so_far = &scene.steps[index - address.stage..=index];
@@ -58,11 +51,25 @@ fn picture(
     let lines = source_map.lines_of(index);
     StagePicture {
         lines: lines.start as u32..lines.end as u32,
-        title,
+        title: title(scene, address),
         sentence: sentence_html(stage),
         drawing: symbols(&drawing) + &drawing + &still.part_targets(pane),
         command: still.command_html(),
     }
+}
+
+fn title(scene: &Scene, address: SceneAddress) -> String {
+    let step = &scene.outline.steps[address.step];
+    let number = address.step + 1;
+    let place = t!(
+        "scene-preview-stage",
+        step = number,
+        stage = address.stage + 1,
+        count = step.stages.len()
+    );
+
+    // A step without a name is called by its number.
+    if step.name == number.to_string() { place } else { format!("{place}: {}", step.name) }
 }
 
 fn problem(source_map: &SceneSourceMap<'_>, mistake: SceneMistake) -> Problem {

@@ -245,13 +245,22 @@ impl Scene {
                 && !step.may_fail
                 && !is_interrupted
             {
-                let line = report.transcript.trim_end().lines().next_back().unwrap_or_default();
-                let line = protocol::output::plain_text(line);
+                let line = error_line(&report.transcript);
                 let message = format!("a command exited with code {code} ({line}); {FAILS_ADVICE}");
                 report.add(player.action_of(output.session, index), message);
             }
         }
     }
+}
+
+/// Returns the line that says why the last command of a transcript has failed.
+fn error_line(transcript: &str) -> String {
+    let output = transcript.rsplit("\n$ ").next().unwrap_or_default();
+    let output = protocol::output::plain_text(output);
+
+    // kubectl can follow its error with a hint, such as "See 'kubectl get --help' for usage."
+    let error = output.lines().rfind(|line| line.starts_with("error") || line.starts_with("Error"));
+    error.or(output.trim_end().lines().next_back()).unwrap_or_default().to_owned()
 }
 
 /// Returns a function that turns an error into a mistake at `place`.

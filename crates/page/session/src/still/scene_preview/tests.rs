@@ -57,7 +57,7 @@ fn a_failing_command_is_marked() {
   - text: B
     run:
     - fail: {node: node-2}
-    - kubectl gett pods # ! exited with code 1
+    - kubectl get pods --selektor a # ! (error: unknown flag: --selektor)
     - sleep 9999 # ! didn't end
   - text: C
     timeline:
@@ -196,7 +196,8 @@ opens: 20s
     let lines = Vec::from_iter(pictures.iter().map(|picture| picture.lines.clone()));
     assert_eq!(lines, [1..9, 9..12, 12..15]);
     assert_eq!(pictures[0].sentence, "A &lt;b&gt;");
-    assert_eq!(pictures[2].title, "Step Second, stage 2 of 2");
+    assert_eq!(pictures[0].title, "Step 1");
+    assert_eq!(pictures[2].title, "Step 2, stage 2: Second");
 
     let has_command = |picture: &StagePicture| picture.command.contains("kubectl run a");
     assert_eq!(Vec::from_iter(pictures.iter().map(has_command)), [true, false, false]);
