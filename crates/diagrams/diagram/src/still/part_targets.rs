@@ -2,7 +2,8 @@
 
 use protocol::object_of;
 
-use super::{Still, drawing, figure_layout};
+use super::{Fitting, Still, StillLayout, drawing};
+use crate::diagrams::TOP;
 use crate::painter::n;
 use crate::svg::escaped;
 use crate::{Area, Scene, Size};
@@ -18,8 +19,10 @@ impl Still {
             return String::new();
         }
 
-        let (scene, scale) = figure_layout(self.view, &self.board, pane);
-        let targets = drawing::viewport(drawing::area_of(pane), scale, 0.0, &targets(&scene));
+        let StillLayout { areas, emphasized, scale, .. } = self.layout(pane, Fitting::Chapter);
+        let top = TOP + emphasized.scroll_top;
+        let targets = drawing::viewport(areas.diagram, scale, top, &targets(&emphasized.scene));
+
         let Size { w, h } = pane;
         format!(
             "<svg class=\"still-drawing\" viewBox=\"0 0 {w} {h}\" aria-hidden=\"true\">{targets}</svg>"

@@ -224,6 +224,17 @@ fn the_check_accepts_every_part_that_a_picture_offers() {
     assert_eq!(preview(&text).1, []);
 }
 
+#[test]
+fn a_hidden_part_is_not_offered() {
+    let (pictures, _) =
+        preview(&format!("{HEAD}scene:\n  steps:\n  - {{text: A, hide: [node/node-2]}}"));
+    let parts = offered_parts(&pictures[0]);
+    assert!(
+        parts.contains(&"node/node-1".into()) && !parts.contains(&"node/node-2".into()),
+        "{parts:?}"
+    );
+}
+
 fn offered_parts(picture: &StagePicture) -> Vec<String> {
     let attributes = picture.drawing.split("data-part=\"").skip(1);
     let values = attributes.filter_map(|rest| rest.split('"').next());
