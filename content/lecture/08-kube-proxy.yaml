@@ -33,7 +33,7 @@ manifests: |
     containers:
     - name: client
       image: busybox:1.36
-      command: [sh, -c, "while true; do wget -q -T 1 -O- http://web/ | grep title; sleep 1; done"]
+      command: [sh, -c, "while true; do wget -q -T 1 -O- http://web/ | grep title; sleep 0.2; done"]
 scene:
   group: Node components
   notes: |
@@ -88,8 +88,8 @@ scene:
     stages:
     - text: A [Service](service/default/web) is one IP address for several [Pods](pod/default/web-*), but no process listens on that address.
       passage: >-
-        The `client` Pod on `node-1` calls the `web` [Service](service/default/web) once a second. No process listens
-        on the Service's address, and the two [web Pods](pod/default/web-*) have quite different addresses, on another
+        The `client` Pod on `node-1` calls the `web` [Service](service/default/web) several times a second. No process
+        listens on the Service's address, and the two [web Pods](pod/default/web-*) have quite different addresses, on another
         node. Still, every request gets an answer.
       hide: [part/kube-proxy/node-1#kernel, "'writes'"]
       show: [pod/default/client]
@@ -131,16 +131,15 @@ scene:
       duration: 4s
       checks:
       - request: {get: "http://web/", from: client, times: 30, distinctPods: 3}
-    - text: The client sends 300 more requests, and the [three rules](part/kube-proxy/node-1#rule-*) give each [Pod](pod/default/web-*) about a third.
+    - text: Over 30 seconds, the [three rules](part/kube-proxy/node-1#rule-*) give each [Pod](pod/default/web-*) about a third of the requests.
       passage: >-
         You scale to three [Pods](pod/default/web-*), and kube-proxy writes
         [three rules](part/kube-proxy/node-1#rule-*), which the kernel tries in order. The first takes a third of the
-        connections, the second takes half of the rest, and the last takes all that remain. After 300 more requests,
-        the counts beside the Pods are about the same.
+        connections, the second takes half of the rest, and the last takes all that remain. Over half a minute,
+        the counts beside the Pods come out about the same.
       show: [all]
-      timeline:
-      - {at: 500ms, run: "kubectl exec client -- sh -c 'for i in $(seq 300); do wget -qO /dev/null web; done'"}
-      duration: 6s
+      skip: [{from: 1s, to: 29s}]
+      duration: 30s
       checks:
       - request: {get: "http://web/", from: client, times: 30, distinctPods: 3}
     - prediction: ask

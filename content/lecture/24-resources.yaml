@@ -225,7 +225,7 @@ scene:
         Memory is different, because a process can't get by on less by running more slowly. The shop's database
         [needs 400Mi]('400Mi'), but its manifest sets a [limit]('limits:' | 'memory:') of 256Mi.
       manifest: {file: db.yaml, lines: "9, 11-12, 16-17"}
-    - text: The node has memory free, but the kernel kills [db](pod/default/db) at its [limit](box 'limit 256'). OOM means out of memory.
+    - text: The node has memory free, but the kernel kills [db](pod/default/db) at its limit. OOM means out of memory.
       passage: >-
         When [`db`](pod/default/db) goes over its limit, the kernel kills it, although the node has plenty of memory
         free. The status is `OOMKilled`, for "out of memory". Every restart ends the same way until you raise the limit.

@@ -12,7 +12,7 @@ use crate::style::{Ink, T12, T13, T14, T15, T18, T20};
 use crate::text::{fitting_style, width_of};
 
 const LAYER_W_MIN: f64 = 170.0;
-const LAYER_H_MIN: f64 = 68.0;
+const LAYER_H_MIN: f64 = 58.0;
 const LAYER_H_MAX: f64 = 120.0;
 const GAP: f64 = 6.0;
 const PADDING: f64 = 9.0;

@@ -39,3 +39,17 @@ fn all_nodes_cordons_nodes_and_deletes_pods() {
 fn node_resources_cordons_its_node_and_deletes_pods() {
     check(View::NodeResources, Some("node/node-2"));
 }
+
+#[test]
+fn node_resources_shows_usage_above_a_request_and_the_limit_that_ends_it() {
+    let resources = "{requests: {cpu: 100m}, limits: {cpu: '1'}}";
+    let container = format!(
+        "{{name: busy, image: polinux/stress, command: [stress, --cpu, '2'], resources: {resources}}}"
+    );
+    let spec = format!("{{nodeName: node-2, containers: [{container}]}}");
+    let pod = format!("{{apiVersion: v1, kind: Pod, metadata: {{name: busy}}, spec: {spec}}}");
+    let create = format!("echo \"{pod}\" | kubectl apply -f -");
+
+    let text = Demo::new(&[&create], View::NodeResources, Some("node/node-2")).drawn_text();
+    assert!(text.contains("busy +0.9 CPU at its limit"), "{text}");
+}

@@ -41,6 +41,24 @@ fn restart_restarts_one_container() {
 }
 
 #[test]
+fn a_written_file_is_drawn_until_the_restart() {
+    let mut demo = web("{name: nginx, image: nginx}");
+    demo.run("kubectl exec web -- touch /tmp/cart");
+    demo.page.pass(2_000);
+    assert!(demo.drawn_text().contains("cart"), "{}", demo.drawn_text());
+
+    demo.press(HandleKind::Restart, "nginx", "");
+    assert!(!demo.drawn_text().contains("cart"), "{}", demo.drawn_text());
+}
+
+#[test]
+fn only_a_failed_pull_shows_its_registry() {
+    let failed = web(r#"{name: typo, image: "nginx:nope"}"#).drawn_text();
+    assert!(failed.contains("Registry docker.io"), "{failed}");
+    assert!(!web("{name: nginx, image: nginx}").drawn_text().contains("Registry"));
+}
+
+#[test]
 fn restart_says_why_it_cannot_work() {
     let mut demo = web(r#"{name: asleep, image: busybox, command: [sleep, "9999"]},
         {name: bare, image: "registry.k8s.io/pause:3.10"}, {name: typo, image: ngnix}"#);

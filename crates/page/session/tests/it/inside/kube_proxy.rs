@@ -227,3 +227,13 @@ fn the_packet_travels_and_no_rule_or_pod_fades() {
         assert!(svg.contains(&format!("traveler is-ready revealed at-{step}")), "{step}");
     }
 }
+
+#[test]
+fn the_counts_of_the_pods_add_up_to_the_requests() {
+    let mut demo = Demo::new(&WHOAMI, VIEW, Some("service/default/whoami"));
+    demo.run("kubectl exec caller -- sh -c 'for i in $(seq 30); do curl -s whoami; done'");
+    demo.page.pass(1_000);
+
+    let branches = &kernel(&demo.page.boards[&VIEW]).branches;
+    assert_eq!(branches.iter().map(|branch| branch.backend.requests).sum::<u32>(), 30);
+}

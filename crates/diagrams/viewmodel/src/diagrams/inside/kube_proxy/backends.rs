@@ -182,7 +182,9 @@ fn backend(
             Some(_) => node.key,
             None => items.add(node),
         });
-    let requests = recent_requests(inside, shown, &ip).unwrap_or_default();
+    // Beside an address that nothing has anymore, a count would suggest that it still answers.
+    let exists = matches!(&host, Host::Pod(key, _) if inside.cx.world.get::<Pod>(key).is_some());
+    let requests = if exists { recent_requests(inside, shown, &ip).unwrap_or(0) } else { 0 };
     let mut backend =
         Backend { key: String::new(), ip, node, label: String::new(), has_label: false, requests };
     if let Host::Pod(key, _) = &host {
