@@ -91,7 +91,8 @@ test("images from another host load after one consent for the course", async () 
   await isShown("Shelf");
   await press(page, "Next: Till");
   await isShown("Till");
-  assertQuiet(opened);
+  assert.deepEqual(opened.errors, []);
+  assert.deepEqual(new Set(opened.foreign), new Set(["https://images.invalid/shelf.svg", "https://images.invalid/till.svg"]));
 });
 
 test("a reload returns to the section that was being read", async () => {
