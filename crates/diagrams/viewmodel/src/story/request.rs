@@ -37,59 +37,74 @@ pub fn of_request(
     let first = trace.hops.iter().rposition(resolved).unwrap_or(0);
     let mut position = from.clone();
     for kind in trace.hops[first..].iter().map(|hop| &hop.what) {
-        let mut to = None;
-        let has_passed = match kind {
-            HopKind::Resolve { found, .. } => !found.is_empty(),
-            HopKind::Tables { passage, .. } => {
-                let refused = passage.verdict != Verdict::Accept;
-                if !refused && (!passage.translated || passage.tracked) {
-                    continue;
-                }
-                to = service.cloned();
-                !refused
+        if matches!(kind, HopKind::Upstream { .. }) {
+            upstream_steps(kind, &mut |text, path, tone| stops.push(stop(text, path, tone)));
+        } else if let Some(has_passed) = outcome(kind) {
+            let mut path = Vec::new();
+            if let Some(next) = destination(kind, service) {
+                path = vec![position, next.clone()];
+                position = next;
             }
-            HopKind::Balance { node, .. } => {
-                to = node.as_ref().map(|node| format!("node/{node}"));
-                node.is_some()
-            }
-            HopKind::Link { cut: false, .. } | HopKind::Admitted { .. } | HopKind::LookedUp(..) => {
-                continue;
-            }
-            HopKind::TlsHandshake { certificate_error, .. } => certificate_error.is_none(),
-            HopKind::Upstream { .. } => {
-                upstream_steps(kind, &mut |text, path, tone| stops.push(stop(text, path, tone)));
-                continue;
-            }
-            HopKind::Arrive { place, listening, .. } => {
-                to = place.pod.as_ref().map(|(namespace, name)| format!("pod/{namespace}/{name}"));
-                *listening
-            }
-            HopKind::Link { .. }
-            | HopKind::SourceBlocked { .. }
-            | HopKind::Denied { .. }
-            | HopKind::Nowhere { .. } => false,
-        };
-
-        let path = to.map(|to| vec![std::mem::replace(&mut position, to.clone()), to]);
-        let tone = if has_passed { Tone::Request } else { Tone::Failed };
-        let text = match kind {
-            HopKind::Tables { node, to, passage } if has_passed && is_host_port(passage) => {
-                t!("follow-step-host-port", to, node, endpoint = passage.destination)
-            }
-            HopKind::Tables { node, to, passage } if has_passed => {
-                t!("follow-step-iptables", to, node, endpoint = passage.destination)
-            }
-            _ => sentence(&kind.to_string()),
-        };
-        stops.push(stop(text, path.unwrap_or_default(), tone));
+            stops.push(stop(describe(kind, has_passed), path, tone(has_passed)));
+        }
     }
 
     let answered = is_answered(trace);
     let text = t!("follow-step-response", client = client_name, outcome = trace.outcome);
     let back =
         if answered && position != *from { vec![position, from.clone()] } else { Vec::new() };
-    stops.push(stop(text, back, if answered { Tone::Request } else { Tone::Failed }));
+    stops.push(stop(text, back, tone(answered)));
     stops
+}
+
+/// Returns whether the request got past a hop, or `None` if the hop isn't worth a step.
+fn outcome(hop: &HopKind) -> Option<bool> {
+    match hop {
+        HopKind::Resolve { found, .. } => Some(!found.is_empty()),
+        HopKind::Tables { passage, .. } if passage.verdict != Verdict::Accept => Some(false),
+        // Only the rule that chooses an endpoint is of interest, not conntrack repeating that choice.
+        HopKind::Tables { passage, .. } if passage.translated && !passage.tracked => Some(true),
+        HopKind::Balance { node, .. } => Some(node.is_some()),
+        HopKind::TlsHandshake { certificate_error, .. } => Some(certificate_error.is_none()),
+        HopKind::Arrive { listening, .. } => Some(*listening),
+        HopKind::Link { cut: true, .. }
+        | HopKind::SourceBlocked { .. }
+        | HopKind::Denied { .. }
+        | HopKind::Nowhere { .. } => Some(false),
+        HopKind::Tables { .. }
+        | HopKind::Link { .. }
+        | HopKind::Admitted { .. }
+        | HopKind::LookedUp(..)
+        | HopKind::Upstream { .. } => None,
+    }
+}
+
+/// Returns the item to which a hop moves the request, if it has one.
+fn destination(hop: &HopKind, service: Option<&Key>) -> Option<Key> {
+    match hop {
+        HopKind::Tables { .. } => service.cloned(),
+        HopKind::Balance { node, .. } => node.as_ref().map(|node| format!("node/{node}")),
+        HopKind::Arrive { place, .. } => {
+            place.pod.as_ref().map(|(namespace, name)| format!("pod/{namespace}/{name}"))
+        }
+        _ => None,
+    }
+}
+
+fn describe(hop: &HopKind, has_passed: bool) -> String {
+    match hop {
+        HopKind::Tables { node, to, passage } if has_passed && is_host_port(passage) => {
+            t!("follow-step-host-port", to, node, endpoint = passage.destination)
+        }
+        HopKind::Tables { node, to, passage } if has_passed => {
+            t!("follow-step-iptables", to, node, endpoint = passage.destination)
+        }
+        _ => sentence(&hop.to_string()),
+    }
+}
+
+fn tone(has_passed: bool) -> Tone {
+    if has_passed { Tone::Request } else { Tone::Failed }
 }
 
 /// Adds a step for a server's call to a dependency, and for the calls that this one causes.
@@ -97,8 +112,7 @@ fn upstream_steps(what: &HopKind, add: &mut dyn FnMut(String, Vec<Key>, Tone)) {
     let HopKind::Upstream { from, trace, .. } = what else { return };
     let pods = [Some(from), trace.place.as_ref()].into_iter().filter_map(|at| at?.pod.as_ref());
     let path = pods.map(|(namespace, name)| format!("pod/{namespace}/{name}")).collect();
-    let tone = if trace.succeeded() { Tone::Request } else { Tone::Failed };
-    add(sentence(&what.to_string()), path, tone);
+    add(sentence(&what.to_string()), path, tone(trace.succeeded()));
     for hop in &trace.hops {
         upstream_steps(&hop.what, add);
     }

@@ -20,7 +20,8 @@ impl Host {
         // A bare cluster has only a stand-in name, unless a tutorial gives it a title.
         let is_unnamed = matches!(run.origin(), Origin::Bare { .. }) && tutorial_title.is_none();
         let title = if is_unnamed { "" } else { run.title() };
-        let (view, package) = (self.view.shown(run), self.classroom.package());
+        let view = self.view.shown(run);
+        let package = self.classroom.package();
         self.state.storage.send_run(run, title, view, package, self.version, &mut self.out);
     }
 

@@ -45,7 +45,9 @@ impl SlicedSeek {
         while !self.0.work(SEEK_EVENTS_PER_CLOCK_READ) {
             if clock() - begun >= SLICE_MS {
                 // Whoever displays the result lists its objects.
-                feed.initial_watches().for_each(|watch| self.0.discard_watched(watch));
+                for watch in feed.initial_watches() {
+                    self.0.discard_watched(watch);
+                }
                 return false;
             }
         }
