@@ -191,7 +191,8 @@ fn topics(
         topics.push(topic);
 
         // A component shows whose "Components" or "Architecture" its parent means.
-        if let Some(index) = section.parent.filter(|_| topic.is_some_and(is_component))
+        if let Some(index) = section.parent
+            && topic.is_some_and(is_component)
             && !requests.contains_key(&sections[index].anchor)
             && matcher.is_structure(&sections[index].title)
         {

@@ -164,9 +164,11 @@ fn use_shortcuts(is_shown: bool, bus: &Bus) {
 
     let send = bus.send.clone();
     use_window_capture("keydown", move |event| {
-        let Some(key) = event.dyn_ref::<KeyboardEvent>().filter(|_| is_active.get()) else {
+        let Some(key) = event.dyn_ref::<KeyboardEvent>() else { return };
+        if !is_active.get() {
             return;
-        };
+        }
+
         if let Some(command) = undoes(key) {
             send.emit(Command::Time(command));
         } else if wants_terminal(key) {

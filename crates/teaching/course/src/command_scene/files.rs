@@ -32,9 +32,10 @@ pub(super) fn needed_files<'a>(
         let mut previous = "";
         for word in words.filter(|word| !word.is_empty()) {
             let before = std::mem::replace(&mut previous, word);
-            let Some(path) = join(&folder, word).filter(|_| !word.starts_with('/')) else {
+            if word.starts_with('/') {
                 continue;
-            };
+            }
+            let Some(path) = join(&folder, word) else { continue };
 
             if before == "cd" {
                 nearby.extend(inside(&path));

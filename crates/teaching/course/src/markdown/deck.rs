@@ -8,39 +8,36 @@
 mod markup;
 mod properties;
 mod recognize;
+mod remark;
 mod rows;
 mod separators;
+mod slidev;
 mod syntax;
 mod unread;
 
-use api::Json;
 use base::{BTreeMap, BTreeSet};
 use i18n::t;
 
 use super::code::dedent;
 use super::html::Arguments;
-use super::links::find_file;
 use super::without_image_data;
-use crate::files::{FileIndex, ancestors, is_among, join};
+use crate::files::{FileIndex, is_among};
 use crate::sections::scene_comment;
 use markup::Markup;
 pub(super) use markup::class_opening;
 use properties::{Properties, REMARK_PROPERTIES, directives, property, split_head};
 use recognize::{Recognition, recognize};
+use remark::split_properties;
 use rows::{Row, is_hidden};
 use separators::Separators;
+use slidev::{is_magic_move, slide_head, snippet_arguments, split_yaml_head};
 use syntax::{Syntax, Tool};
 
 const SLIDES_MAX: usize = 2_000;
 /// The most text of all slides and imported files, because templates and imports multiply it.
 const BYTES_MAX: usize = 2 << 20;
-const IMPORT_DEPTH_MAX: usize = 3;
 /// A background on more slides is a decoration.
 const BACKGROUND_USES_MAX: usize = 2;
-/// The file in which reveal-md looks for the settings that the front matter lacks.
-const REVEAL_MD_FILE: &str = "reveal-md.json";
-/// Where a template of remark puts a slide's own text.
-const CONTENT: &str = "{{content}}";
 
 /// The slides of a file.
 pub(super) struct Deck {
@@ -96,10 +93,7 @@ pub(crate) fn with_hugo_notes(head: &str, mut body: String) -> String {
 /// Reads the file at `path`, whose `text` includes its front matter. Returns `None` if it isn't a deck.
 pub(super) fn read(text: &str, path: &str, index: &FileIndex<'_>) -> Option<Deck> {
     let (head, body) = split_head(text);
-    let configuration = reveal_md_configuration(path, index);
-    let fields = configuration.iter().flat_map(Json::fields);
-    let defaults = fields.filter_map(|(key, value)| Some((key.as_str(), value.as_str()?)));
-    let separators = Separators::read(&Properties(defaults.chain(head.0.clone()).collect()));
+    let separators = Separators::of_file(&head, path, index);
     let Recognition { syntax, is_guess } =
         recognize(&head, &separators.rows(body), separators, path)?;
 
@@ -130,13 +124,6 @@ pub(super) fn read(text: &str, path: &str, index: &FileIndex<'_>) -> Option<Deck
 
     show_backgrounds(&mut reader.slides);
     Some(Deck { slides: reader.slides, is_guess, warnings, imports: reader.imports })
-}
-
-/// Reads reveal-md's file of settings, from the deck's folder or one above it.
-fn reveal_md_configuration(path: &str, index: &FileIndex<'_>) -> Option<Json> {
-    let mut paths = ancestors(path).filter_map(|folder| join(folder, REVEAL_MD_FILE));
-    let file = paths.find(|file| index.has_file(file))?;
-    crate::front_matter::parse_yaml(&index.require(&file)?)
 }
 
 struct Reader<'a> {
@@ -205,73 +192,6 @@ impl Reader<'_> {
                 None => self.add_slide(part, &properties, &file),
             }
         }
-    }
-
-    /// Adds the slides of another file, or some of them, as in `more.md#2,5-7`.
-    fn import(&mut self, address: &str, from: &str, depth: usize) {
-        let (name, selection) = address.split_once('#').unwrap_or((address, ""));
-        if depth >= IMPORT_DEPTH_MAX {
-            return self.index.omit(t!(
-                "course-includes-too-deep",
-                file = name,
-                max = IMPORT_DEPTH_MAX
-            ));
-        }
-        let Some((path, text)) = self.load(name, from) else {
-            return self.slides.push(Slide { text: missing(name), ..Slide::default() });
-        };
-
-        let start = self.slides.len();
-        self.read_file(&text, &path, depth + 1);
-        for (number, slide) in (1_usize..).zip(self.slides.split_off(start)) {
-            let contains = |range: &str| {
-                let (first, last) = range.split_once('-').unwrap_or((range, range));
-                (first.parse().unwrap_or(1)..=last.parse().unwrap_or(usize::MAX)).contains(&number)
-            };
-            if selection.split(',').any(contains) {
-                self.slides.push(slide);
-            }
-        }
-    }
-
-    /// Returns the path and the text of a file that a slide imports.
-    fn load(&mut self, name: &str, from: &str) -> Option<(String, String)> {
-        if self.is_full() {
-            return None;
-        }
-        let path = find_file(self.index, from, name.trim_start_matches("@/"))?;
-        self.imports.insert(path.clone());
-        let text = without_image_data(&self.index.require(&path)?);
-        self.bytes += text.len();
-        (!self.is_full()).then_some((path, text))
-    }
-
-    /// Returns the code block for Slidev's `<<< @/pod.yaml#region yaml[title]{1-3}`.
-    fn snippet(&mut self, arguments: &str, from: &str) -> String {
-        let address = arguments.split([' ', '{']).next().unwrap_or_default();
-        let (name, region) = address.split_once('#').unwrap_or((address, ""));
-        let Some((_, text)) = self.load(name, from) else { return missing(name) };
-
-        let code = text.split_once(&format!("#region {region}\n")).map_or(&*text, |(_, code)| code);
-        let is_inside = |line: &&str| region.is_empty() || !line.contains("#endregion");
-        let lines: Vec<&str> = code.lines().take_while(is_inside).collect();
-
-        let language = name.rsplit('.').next().unwrap_or_default();
-        let title = snippet_title(&arguments[address.len()..]);
-        let title = title.map(|title| format!(" title=\"{title}\"")).unwrap_or_default();
-        format!("````{language}{title}\n{}\n````\n", lines.join("\n"))
-    }
-
-    /// Returns a `magic-move` block of Slidev with the code that its lines import.
-    fn with_snippets(&mut self, block: &str, from: &str) -> Row<'static> {
-        let mut text = String::new();
-        for line in block.split_inclusive('\n') {
-            match snippet_arguments(line) {
-                Some(arguments) => text += &self.snippet(arguments, from),
-                None => text += line,
-            }
-        }
-        Row { text, is_code: true, ..Row::default() }
     }
 
     fn add_slide(&mut self, rows: &[Row<'_>], properties: &Properties<'_>, file: &File<'_>) {
@@ -343,27 +263,6 @@ impl Reader<'_> {
             backgrounds: text.backgrounds,
         }
     }
-
-    /// Puts a slide of remark into its template, and keeps it as a template for later ones.
-    fn apply_template(&mut self, text: &mut String, properties: &Properties<'_>) {
-        if properties.has("layout") {
-            self.layout.clear();
-        }
-        let named = properties.get("template").and_then(|name| self.templates.get(name));
-        let template = named.unwrap_or(&self.layout).as_str();
-        let (above, below) = template.split_once(CONTENT).unwrap_or((template, ""));
-        let whole = format!("{above}\n{text}\n{below}");
-        self.bytes += template.len();
-
-        *text = whole.replace(CONTENT, "");
-        if let Some(name) = properties.get("name") {
-            *text = text.replacen("{{name}}", name, 1);
-            self.templates.insert(name.into(), whole.clone());
-        }
-        if properties.is_true("layout") {
-            self.layout = whole;
-        }
-    }
 }
 
 impl Slide {
@@ -400,53 +299,6 @@ impl Slide {
     }
 }
 
-/// Reads the rows between two separators as the front matter of Slidev's next slide.
-fn slide_head<'r>(part: &'r [Row<'_>]) -> Option<Properties<'r>> {
-    if part.first()?.is_blank() {
-        return None;
-    }
-    Properties::parse(part.iter().map(|row| row.text.as_str()))
-}
-
-/// Splits a `yaml` block off the top of a slide. Slidev reads that as front matter, whatever it has.
-fn split_yaml_head<'r, 'a>(part: &'r [Row<'a>]) -> (Properties<'r>, &'r [Row<'a>]) {
-    let blank_count =
-        part.iter().take_while(|row| row.is_blank() && row.comments.is_empty()).count();
-    match &part[blank_count..] {
-        [block, rest @ ..] if ["```yaml", "```yml"].iter().any(|it| block.text.starts_with(it)) => {
-            (Properties(block.text.lines().filter_map(property).collect()), rest)
-        }
-        _ => (Properties::default(), part),
-    }
-}
-
-/// Splits the properties off the top of a slide of remark.
-fn split_properties<'r, 'a>(part: &'r [Row<'a>]) -> (Properties<'r>, &'r [Row<'a>]) {
-    let is_property = |row: &&Row<'a>| {
-        row.comments.is_empty() && (row.is_blank() || property(row.prose()).is_some())
-    };
-    let (top, rest) = part.split_at(part.iter().take_while(is_property).count());
-    (Properties(top.iter().filter_map(|row| property(row.prose())).collect()), rest)
-}
-
-/// Returns what follows the `<<<` of a line that imports code.
-fn snippet_arguments(line: &str) -> Option<&str> {
-    let arguments = line.strip_prefix("<<<")?.trim();
-    (!arguments.is_empty() && !arguments.starts_with('<')).then_some(arguments)
-}
-
-/// Returns the title in a snippet's options, such as `yaml[values.yaml]{1-3}`.
-fn snippet_title(options: &str) -> Option<&str> {
-    let (_, rest) = options.split('{').next()?.split_once('[')?;
-    let (title, _) = rest.split_once(']')?;
-    (!title.contains(['"', '`'])).then_some(title)
-}
-
-fn is_magic_move(row: &Row<'_>) -> bool {
-    let opening = row.text.lines().next().unwrap_or_default();
-    row.is_code && opening.starts_with("````") && opening.contains("magic-move")
-}
-
 /// Returns whether a slide's tool leaves it out. Marp has no setting for that.
 fn is_slide_hidden(tool: Tool, properties: &Properties<'_>, rows: &[Row<'_>]) -> bool {
     match tool {
@@ -467,10 +319,6 @@ fn link_definition(line: &str) -> Option<(String, &str)> {
     let is_link = words.next()?.contains(['.', '/'])
         && words.next().is_none_or(|title| title.starts_with('"') && line.ends_with('"'));
     is_link.then(|| (label.to_lowercase(), line))
-}
-
-fn missing(name: &str) -> String {
-    format!("\n> {}\n\n", t!("course-deck-missing-file", name))
 }
 
 /// Adds the background images to the text of their slides.

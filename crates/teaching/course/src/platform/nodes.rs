@@ -76,10 +76,13 @@ pub(super) fn workers(text: &str, platform: &str) -> u32 {
     }
 
     // Each of kind's configuration files lists its nodes.
-    let configurations = text.split("kind.x-k8s.io").skip(1).filter(|_| platform == "kind");
-    let listed = configurations
-        .map(|rest| rest.split('\0').next().unwrap_or_default().matches("role: worker").count());
-    count.max(listed.max().unwrap_or(0) as u32).min(WORKERS_MAX)
+    if platform == "kind" {
+        for rest in text.split("kind.x-k8s.io").skip(1) {
+            let configuration = rest.split('\0').next().unwrap_or_default();
+            count = count.max(configuration.matches("role: worker").count() as u32);
+        }
+    }
+    count.min(WORKERS_MAX)
 }
 
 /// Returns whether a text from [`sources`] prefers the default cluster's node names to kubeadm's.

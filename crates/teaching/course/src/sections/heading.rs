@@ -172,9 +172,8 @@ impl Matcher {
         };
 
         // The nearest heading that names a system decides.
-        let system = |phrases: &[Phrase]| match has(phrases, Meaning::Kubernetes) {
-            true => Some(Meaning::Kubernetes),
-            false => has(phrases, Meaning::OtherSystem).then_some(Meaning::OtherSystem),
+        let system = |phrases: &[Phrase]| {
+            [Meaning::Kubernetes, Meaning::OtherSystem].into_iter().find(|it| has(phrases, *it))
         };
         let of_parents = || parents.iter().rev().find_map(|it| system(&self.phrases(it.title)));
 
@@ -283,7 +282,10 @@ impl Context {
             scenes.remove(&CLUSTER);
         }
 
-        let scene = scenes.pop_first().filter(|_| scenes.is_empty())?;
+        if scenes.len() > 1 {
+            return None;
+        }
+        let scene = scenes.pop_first()?;
         if is_named(&scene) && !is_comparison {
             return Some(scene);
         }
@@ -314,7 +316,10 @@ impl Context {
             return if is_cluster { Some(CLUSTER) } else { self.parent_scene };
         }
 
-        let scene = self.parent_scene.filter(|_| !names_kubernetes)?;
+        if names_kubernetes {
+            return None;
+        }
+        let scene = self.parent_scene?;
         let continues = has(phrases, Meaning::Aspect) || has(phrases, Meaning::Companion(scene));
         (continues && phrases.iter().all(|phrase| phrase.fits(scene))).then_some(scene)
     }

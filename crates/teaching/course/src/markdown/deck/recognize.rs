@@ -7,6 +7,7 @@ use super::markup::class_opening;
 use super::properties::{Properties, REMARK_PROPERTIES, directives, property};
 use super::rows::{Marker, Row};
 use super::separators::Separators;
+use super::slidev::{slide_head, split_yaml_head};
 use super::syntax::{Syntax, Tool, ends_in_paragraph};
 use crate::files::is_among;
 
@@ -123,7 +124,7 @@ fn sign_in(row: &Row<'_>) -> Option<Tool> {
 }
 
 fn sign_at_top(part: &[Row<'_>]) -> Option<Tool> {
-    if super::split_yaml_head(part).0.has("layout hide hideInToc disabled") {
+    if split_yaml_head(part).0.has("layout hide hideInToc disabled") {
         return Some(Tool::Slidev);
     }
 
@@ -134,7 +135,7 @@ fn sign_at_top(part: &[Row<'_>]) -> Option<Tool> {
     }
 
     let is_only_properties =
-        super::slide_head(part).is_some() && part.iter().all(|row| row.heading_level().is_none());
+        slide_head(part).is_some() && part.iter().all(|row| row.heading_level().is_none());
     if is_only_properties && top.has(SLIDEV_PROPERTIES) && !top.has("background-image") {
         return Some(Tool::Slidev);
     }

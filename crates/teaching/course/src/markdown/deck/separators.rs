@@ -7,19 +7,23 @@
 //! - Lookahead, lookbehind and backreferences aren't supported.
 //! - If the notes' separator matches twice on a slide, reveal.js shows the notes. Here, they stay private.
 
+use api::Json;
 use regex_lite::{Regex, RegexBuilder};
 
 use super::properties::Properties;
 use super::rows::{Marker, Row, rows};
+use crate::files::{FileIndex, ancestors, join};
+use crate::front_matter::parse_yaml;
 
 /// The names of the settings, in the front matter and in `reveal-md.json`.
 pub(super) const SEPARATOR_SETTINGS: [&str; 3] =
     ["separator", "verticalSeparator", "notesSeparator"];
+/// The file in which reveal-md looks for the settings that the front matter lacks.
+const REVEAL_MD_FILE: &str = "reveal-md.json";
 const DEFAULT_HORIZONTAL: &str = r"\n---\n";
 const COMPILED_BYTES_MAX: usize = 64 << 10;
 
 /// A deck's declared separators. Each is `None` if it's missing or invalid.
-#[derive(Default)]
 pub(super) struct Separators {
     pub horizontal: Option<Regex>,
     pub vertical: Option<Regex>,
@@ -31,6 +35,18 @@ pub(super) struct Separators {
 }
 
 impl Separators {
+    /// Reads the separators of the deck at `path`, from its front matter and the nearest [`REVEAL_MD_FILE`].
+    pub fn of_file(head: &Properties<'_>, path: &str, index: &FileIndex<'_>) -> Separators {
+        let mut paths = ancestors(path).filter_map(|folder| join(folder, REVEAL_MD_FILE));
+        let file = paths.find(|file| index.has_file(file));
+        let configuration = file.and_then(|file| parse_yaml(&index.require(&file)?));
+
+        let fields = configuration.iter().flat_map(Json::fields);
+        let defaults = fields.filter_map(|(key, value)| Some((key.as_str(), value.as_str()?)));
+        Separators::read(&Properties(defaults.chain(head.0.clone()).collect()))
+    }
+
+    /// Reads the separators among these settings.
     pub fn read(settings: &Properties<'_>) -> Separators {
         let mut invalid = Vec::new();
         let [horizontal, vertical, notes] = SEPARATOR_SETTINGS.map(|key| {
