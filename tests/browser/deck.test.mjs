@@ -69,6 +69,7 @@ test("long output scrolls from its start, and a slide with only text takes comma
 
   await keys(page, "PageDown");
   await page.locator(".text-slide", { hasText: "Any?" }).waitFor();
+  assert.equal(await page.getByText("Allocatable:").count(), 0);
   await improvise(page, "kubectl get pods -A");
   await advanceUntil(page, output.filter({ hasText: /^NAMESPACE.*demo/s }));
   assert.equal(await output.evaluate((block) => block.scrollTop), 0);
@@ -125,7 +126,9 @@ test("a repair stays for the next slide, until its step is reset", async () => {
   await improvise(page, "kubectl create namespace demo");
   await advanceUntil(page, page.getByText("namespace/demo created"));
   assert.equal(await page.getByText("Next discards your changes").count(), 0);
-  await keys(page, "Escape", "PageDown", "PageDown");
+  await keys(page, "Escape", "PageDown");
+  await page.locator(".text-slide", { hasText: "second" }).waitFor();
+  await keys(page, "PageDown");
   await advanceUntil(page, page.getByText("configmap/second created"));
 
   await keys(page, "PageUp", "PageUp");

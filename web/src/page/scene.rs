@@ -90,8 +90,12 @@ impl Page {
     }
 
     /// Returns the stage that the worker has opened, even if the user has changed its cluster or its
-    /// diagram since. A task has no stage.
+    /// diagram since. A task has no stage, and neither has a slide's text.
     pub fn open_stage(&self) -> Option<&StageOutline> {
+        if self.present.lecture.text_slide().is_some() {
+            return None;
+        }
+
         let scene = self.activity.scene().filter(|scene| scene.status.task.is_none())?;
         self.present.lecture.stage_at(scene.address)
     }

@@ -69,7 +69,9 @@ impl Losses {
         since: Instant,
         audience: &Audience<'_>,
     ) -> Option<Answer> {
-        let recent = self.0.iter().filter(|(object, at)| *at >= since && is_gone(cx, object));
+        let recent = self.0.iter().filter(|(object, at)| {
+            *at >= since && is_gone(cx, object) && !is_of_replaced_cluster(cx, object)
+        });
         let lost = || recent.clone().map(|(object, _)| object);
         let is_shown = |namespace: &str, node: Option<&str>| {
             (audience.covers)(Extent { namespace, has_pods: true })
@@ -123,6 +125,12 @@ fn is_gone(cx: &DiagramContext<'_>, object: &Object) -> bool {
             && current.get::<PersistentVolume>().is_none()
             && cx.problems.of(&key_of(object.info(), &key)).next().is_none()
     })
+}
+
+/// Returns whether an object is older than the cluster, as after `kind create cluster`.
+fn is_of_replaced_cluster(cx: &DiagramContext<'_>, object: &Object) -> bool {
+    let system = cx.world.object("Namespace", &Key::new("", "kube-system"));
+    system.is_some_and(|system| object.meta().creation_timestamp < system.meta().creation_timestamp)
 }
 
 /// Returns the claim that a deleted volume was bound to, if its files were deleted with it.

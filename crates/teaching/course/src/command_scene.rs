@@ -98,7 +98,8 @@ fn step(name: &str, text: &str, stages: Json) -> Json {
 fn step_name(stages: &[Stage<'_>]) -> String {
     let words = stages.first().map(|stage| commands::words(&stage.command)).unwrap_or_default();
     let is_plain = |word: &&str| {
-        word.len() <= NAME_WORD_BYTES_MAX && word.bytes().all(|byte| byte.is_ascii_lowercase())
+        word.len() <= NAME_WORD_BYTES_MAX
+            && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
     };
 
     let words: Vec<&str> = words.into_iter().take_while(is_plain).take(NAME_WORDS_MAX).collect();
@@ -164,12 +165,16 @@ fn slides<'a>(chapter: &Chapter) -> Vec<Vec<Stage<'a>>> {
     let mut slides = Vec::new();
 
     for (index, section) in chapter.sections.iter().enumerate() {
+        let blocks = visible_blocks(&chapter.nodes[section.text.clone()]);
+        let mut manifests = BTreeMap::new();
+        if plays_manifests(section) {
+            manifests = final_manifests(&blocks, index, &deck);
+        }
+
         let mut stages = Vec::new();
-        for node in visible_blocks(&chapter.nodes[section.text.clone()]) {
-            if plays_manifests(section)
-                && let Some(manifest) = deck.own_manifest(node, index)
-            {
-                stages.push(shown.manifest_stage(manifest));
+        for (position, node) in blocks.into_iter().enumerate() {
+            if let Some(manifest) = manifests.remove(&position) {
+                stages.extend(shown.manifest_stages(manifest));
             }
 
             match node {
@@ -189,6 +194,25 @@ fn slides<'a>(chapter: &Chapter) -> Vec<Vec<Stage<'a>>> {
     slides
 }
 
+/// Returns the last version of each of a slide's own manifests, by its position among the blocks. A
+/// slide may build one up in several versions, of which the earlier ones are incomplete.
+fn final_manifests(
+    blocks: &[&TextNode],
+    section: usize,
+    deck: &DeckCommands<'_>,
+) -> BTreeMap<usize, OwnManifest> {
+    let mut stems = BTreeSet::new();
+    let mut manifests = BTreeMap::new();
+    for (position, node) in blocks.iter().enumerate().rev() {
+        if let Some(manifest) = deck.own_manifest(node, section)
+            && stems.insert(manifest.stem.clone())
+        {
+            manifests.insert(position, manifest);
+        }
+    }
+    manifests
+}
+
 fn plays_manifests(section: &ChapterSection) -> bool {
     section.is_slide && section.command_step.is_some() && !section.plays_scene
 }
@@ -200,7 +224,7 @@ struct ShownYaml {
     unsaved: BTreeMap<String, String>,
     /// The latest configuration of a cluster that has no name.
     configuration: Option<String>,
-    /// The stems of the manifests that have been applied.
+    /// The stems of the objects that have been created for the slides' own manifests.
     applied: BTreeSet<String>,
 }
 
@@ -231,17 +255,26 @@ impl ShownYaml {
         Stage { setup, command: command.into(), sentence, files: Vec::new() }
     }
 
-    /// Returns the stage that applies a manifest. Slides often show several versions of one Pod.
-    fn manifest_stage<'a>(&mut self, manifest: OwnManifest) -> Stage<'a> {
+    /// Returns the stage that applies a manifest, after one that creates its namespace if need be.
+    fn manifest_stages<'a>(&mut self, manifest: OwnManifest) -> Vec<Stage<'a>> {
+        let mut stages = Vec::new();
+        if let Some(namespace) = &manifest.missing_namespace
+            && self.applied.insert(format!("namespace-{namespace}"))
+        {
+            let command = format!("kubectl create namespace {}", shell_word(namespace));
+            stages.push(Stage { command, ..Stage::default() });
+        }
+
+        // Slides often show several versions of one Pod.
         let name = format!("{}.yaml", manifest.stem);
         let is_repeated = !self.applied.insert(manifest.stem);
         let verb = if is_repeated && manifest.is_immutable { "replace --force" } else { "apply" };
-
-        Stage {
+        stages.push(Stage {
             setup: vec![write_file(&name, &manifest.text)],
             command: format!("kubectl {verb} -f {}", shell_word(&name)),
             ..Stage::default()
-        }
+        });
+        stages
     }
 }
 

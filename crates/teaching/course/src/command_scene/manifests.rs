@@ -8,9 +8,11 @@ use protocol::{ChapterSection, TextNode, YamlToken};
 use super::visible_blocks;
 use crate::check::command_kind::has_word;
 use crate::commands;
+use crate::files::is_among;
 
 /// A command that applies a file is taken to mean the manifests on this many slides, up to its own.
 const SLIDES_IN_REACH: usize = 4;
+const INITIAL_NAMESPACES: &str = "default kube-system kube-public kube-node-lease";
 
 /// What a deck's own commands do that could collide with applying a manifest.
 pub(crate) struct DeckCommands<'a> {
@@ -18,13 +20,18 @@ pub(crate) struct DeckCommands<'a> {
     applying_sections: BTreeSet<usize>,
     /// The words of the commands that create an object, which include its name.
     creating_words: BTreeSet<&'a str>,
+    /// The words of the commands that create a namespace.
+    namespaces: BTreeSet<&'a str>,
 }
 
 /// A manifest that gets a press.
+#[derive(Clone)]
 pub(super) struct OwnManifest {
     pub text: String,
     /// The kind in lowercase and the name of its first object, such as `pod-web`.
     pub stem: String,
+    /// The namespace of its first object, unless a cluster or one of the deck's commands provides that.
+    pub missing_namespace: Option<String>,
     /// Whether most of its fields can't change once it has been created.
     pub is_immutable: bool,
 }
@@ -33,6 +40,7 @@ impl<'a> DeckCommands<'a> {
     pub fn read(nodes: &'a [TextNode], sections: &[ChapterSection]) -> DeckCommands<'a> {
         let mut applying_sections = BTreeSet::new();
         let mut creating_words = BTreeSet::new();
+        let mut namespaces = BTreeSet::new();
         for (index, section) in sections.iter().enumerate() {
             for node in visible_blocks(&nodes[section.text.clone()]) {
                 let TextNode::Commands(block) = node else { continue };
@@ -40,12 +48,15 @@ impl<'a> DeckCommands<'a> {
                     if has_word(&words, "apply create") && has_word(&words, "-f --filename -k") {
                         applying_sections.insert(index);
                     } else if has_word(&words, "create run expose") {
+                        if has_word(&words, "namespace ns") {
+                            namespaces.extend(&words);
+                        }
                         creating_words.extend(words);
                     }
                 }
             }
         }
-        DeckCommands { applying_sections, creating_words }
+        DeckCommands { applying_sections, creating_words, namespaces }
     }
 
     /// Reads a block of the section with this index, if it has whole objects of built-in kinds that no
@@ -67,11 +78,20 @@ impl<'a> DeckCommands<'a> {
             if self.creating_words.contains(name) {
                 return None;
             }
-            objects.push((kind.singular, name.to_owned()));
+            let namespace = field(&["metadata", "namespace"]).map(str::to_owned);
+            objects.push((kind.singular, name.to_owned(), namespace));
         }
 
-        let (kind, name) = objects.first()?;
-        let is_immutable = matches!(*kind, "pod" | "job");
-        Some(OwnManifest { stem: format!("{kind}-{name}"), is_immutable, text })
+        let (kind, name, namespace) = objects.into_iter().next()?;
+        let is_missing = |namespace: &String| {
+            !is_among(namespace, INITIAL_NAMESPACES)
+                && !self.namespaces.contains(namespace.as_str())
+        };
+        Some(OwnManifest {
+            text,
+            stem: format!("{kind}-{name}"),
+            missing_namespace: namespace.filter(is_missing),
+            is_immutable: matches!(kind, "pod" | "job"),
+        })
     }
 }

@@ -317,6 +317,25 @@ fn a_slides_own_manifest_is_applied_and_a_second_version_replaces_it() {
 }
 
 #[test]
+fn a_manifest_that_a_slide_builds_up_is_applied_once_it_is_complete() {
+    let (start, _) = POD.split_once("spec:").unwrap();
+    let slide = format!("{start}```\n\n{POD}");
+    check_presses(&[&slide], &["kubectl apply -f pod-web.yaml"]);
+    assert!(scene_of_slides(&[&slide]).text.contains("image: nginx"));
+}
+
+#[test]
+fn a_manifest_gets_its_namespace_unless_the_deck_creates_it() {
+    let pod = POD.replace("{name: web}", "{name: web, namespace: shop}");
+    let apply = "kubectl apply -f pod-web.yaml";
+    check_presses(&[&pod], &["kubectl create namespace shop", apply]);
+    check_presses(
+        &["```sh\nkubectl create ns shop\n```", &pod],
+        &["kubectl create ns shop", apply],
+    );
+}
+
+#[test]
 fn a_manifest_is_left_to_the_commands_that_create_its_objects() {
     for command in ["kubectl create -f pod.yaml", "kubectl run web --image=nginx"] {
         check_presses(&[POD, "Text", &format!("```sh\n{command}\n```")], &[command]);

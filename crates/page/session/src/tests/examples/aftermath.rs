@@ -107,3 +107,9 @@ fn data_is_gone_only_if_its_volume_was_reclaimed() {
     let released = "kubectl get pv | grep Released | cut -d ' ' -f 1 | xargs kubectl delete pv";
     assert!(!after(&mut page, released).contains("is gone"));
 }
+
+#[test]
+fn a_new_cluster_does_not_report_the_workloads_of_the_one_that_it_replaces() {
+    let mut page = running(&pod("api"));
+    assert_eq!(after(&mut page, "kind create cluster"), "The cluster matches the desired state.");
+}
