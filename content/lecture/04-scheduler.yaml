@@ -202,7 +202,7 @@ scene:
       checks:
       - expect: {kind: Event, reason: Scheduled, involvedObject: {name: api}, message: {$matches: node-3}}
       - expect: {kind: Pod, metadata: {name: api}, status: {phase: Pending}}
-    - text: The [kubelet](part/kubelet/node-3) on node-3 sees the assignment, and starts the [Pod](pod/default/api).
+    - text: The [kubelet on node-3](part/kubelet/node-3 | node/node-3 'node-3') sees the assignment, and starts the [Pod](pod/default/api).
       passage: >-
         Again `node-3` wins, and the scheduler's work is done. It never contacts the node. The agent there, the
         [kubelet](part/kubelet/node-3), learns of the assignment from the API server, and starts the

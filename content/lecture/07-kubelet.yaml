@@ -87,14 +87,14 @@ scene:
     text: The kubelet tells the runtime to pull the image and start the container.
     stages:
     - text: This Pod asks for [node-1]('hostname'), and for one container from the [nginx image]('image:').
-      manifest: {file: web.yaml, lines: 2-10}
-    - text: The kubelet sees the [new Pod](part/kubelet/node-1#assigned), and has the [container runtime](box 'containerd') download its image.
+      manifest: {file: web.yaml, lines: "7, 10"}
+    - text: The kubelet sees the [new Pod](pod/default/web), and has the [container runtime](box 'containerd') download its image.
       passage: >-
-        You create a [Pod](part/kubelet/node-1#assigned) for the web server nginx. The kubelet prepares its volumes,
+        You create a [Pod](pod/default/web) for the web server nginx. The kubelet prepares its volumes,
         then calls the [**container runtime**](box 'containerd'), the program that runs containers, here containerd.
         The runtime sets up a **sandbox**, which holds the Pod's network and IP address, and pulls (downloads) the
         image.
-      show: [part/kubelet/node-1#sync, pod/default/web]
+      show: [part/kubelet/node-1#assigned, part/kubelet/node-1#sync]
       point: "part/kubelet/node-1#sync 'pull'"
       timeline:
       - {at: 500ms, run: kubectl apply -f web.yaml}

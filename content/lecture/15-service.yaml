@@ -155,11 +155,12 @@ scene:
       view: {diagram: pod, focus: deployment/web}
       hide: [box 'now']
       manifest: {file: service.yaml, lines: "2-8"}
-    - text: The [client](client/*) now connects to the [Service](service/default/web), which spreads connections over the [Pods](pod/default/web-*).
+    - text: The client now connects to the [Service](service/default/web), which spreads connections over the [Pods](pod/default/web-*).
       passage: >-
-        Now the [client](client/*) simply calls `http://web`. That name stands for the cluster IP of the
+        Now the client simply calls `http://web`. That name stands for the cluster IP of the
         [Service](service/default/web), and each new connection goes on to one of the ready [Pods](pod/default/web-*).
         In this cluster, the choice is random, so the Pods share the load about evenly.
+      show: [all]
       point: "'10.96.0.80'"
       timeline:
       - {at: 0s, run: kubectl apply -f service.yaml}
@@ -219,7 +220,7 @@ scene:
         probe, the health check, still uses port 8080. If a Service has ready Pods and still fails, check its
         `targetPort`.
       show: [all]
-      point: "'refused' | 'Refused'"
+      point: "'refused' | 'Refused' | service/default/web '9090'"
       timeline:
       - {at: 500ms, run: kubectl apply -f wrong-port.yaml}
       - {at: 4s, run: "kubectl exec client -- wget -qO- http://web"}

@@ -225,7 +225,6 @@ scene:
         [`api` Service](service/default/api*), where it arrives as plain HTTP. The application needs no certificate of
         its own. The `--cacert` flag only tells curl to trust this demo's certificate.
       show: [client/*, pod/ingress-nginx/*, pod/default/api-*]
-      output: true
       timeline:
       - {at: 500ms, run: "curl --cacert ca.crt https://shop.example/api"}
       duration: 3s
@@ -237,7 +236,6 @@ scene:
         [The rule for `/`](ingress/*#shop.example/ Prefix) therefore catches it, and [`web`](service/default/web*)
         answers.
       show: [client/*, pod/ingress-nginx/*, pod/default/web-*]
-      output: true
       timeline:
       - {at: 500ms, run: "curl --cacert ca.crt https://shop.example/cart"}
       duration: 3s
@@ -250,12 +248,12 @@ scene:
     - text: "You add a rule that sends a [second host]('host: blog') to the [blog Service]('name: blog')."
       show: [ingress/default/shop]
       manifest: {file: two-hosts.yaml, lines: "28-35"}
-    - text: The [same controller](pod/ingress-nginx/*) now serves [blog.example](ingress/*#blog.example*) with [another Service](service/default/blog*).
+    - text: The [same controller](pod/ingress-nginx/*) now serves blog.example with [another Service](service/default/blog*).
       passage: >-
         Adding a whole new site takes one more rule. The [same controller](pod/ingress-nginx/*), at the same IP address,
-        now sends [`blog.example`](ingress/*#blog.example*) to the [`blog` Service](service/default/blog*). It can tell
+        now sends `blog.example` to the [`blog` Service](service/default/blog*). It can tell
         the sites apart because every request names its host.
-      show: [client/*, pod/default/blog-*]
+      show: [client/*, "ingress/*#blog.example*", pod/default/blog-*]
       output: true
       timeline:
       - {at: 500ms, run: kubectl apply -f two-hosts.yaml}

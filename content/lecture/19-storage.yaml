@@ -108,11 +108,11 @@ scene:
         **mounts** it, so that the storage appears as the directory [`/data`]('mountPath'). It says nothing about disks.
         That's why the same file can work on a laptop and in a cloud.
       manifest: {file: db.yaml, lines: "9-15"}
-    - text: Once the [Pod](pod/default/db) uses the [claim](persistentvolumeclaim/default/data), this cluster creates a [PersistentVolume](persistentvolume/*) for it.
+    - text: Once the Pod uses the [claim](persistentvolumeclaim/default/data 'Bound'), this cluster creates a [PersistentVolume](persistentvolume/*) for it.
       passage: >-
-        You recreate the [Pod](pod/default/db) from that file. The cluster sets up a disk, and a
+        You recreate the Pod from that file. The cluster sets up a disk, and a
         [**PersistentVolume**](persistentvolume/*), or PV, to represent it. The
-        [claim](persistentvolumeclaim/default/data) is now **Bound**: this volume is reserved for it. A
+        [claim](persistentvolumeclaim/default/data 'Bound') is now **Bound**: this volume is reserved for it. A
         **StorageClass**, here `standard`, decided what kind of disk to create.
       show: [all]
       timeline:

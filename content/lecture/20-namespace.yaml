@@ -369,8 +369,9 @@ scene:
       duration: 30s
       checks:
       - expect: {kind: Deployment, metadata: {namespace: ingress-nginx}, status: {readyReplicas: 1}}
-    - text: The [Ingress controller](pod/ingress-nginx/*) sends a request for dev.shop.example to the shop in [dev](namespace/dev).
+    - text: "The [Ingress controller](pod/ingress-nginx/*) sends a request for dev.shop.example to the shop in [dev](namespace/dev | 'namespace: dev')."
       show: [all]
+      manifest: {file: hosts.yaml, lines: "21, 24, 28"}
       timeline:
       - {at: 500ms, run: kubectl apply -f hosts.yaml}
       - {at: 4s, run: curl dev.shop.example}

@@ -146,7 +146,7 @@ scene:
         **kubelet**, that looks after its containers. The timeline shows the old container exit, and the kubelet start a
         [new one](container/*) in the same Pod.
       show: [all]
-      point: "'Restarted'"
+      point: "'Restarted' | 'exit 0'"
       timeline:
       - {at: 500ms, run: "kubectl exec web-a -- sh -c 'kill 1'"}
       skip: [{from: 3s, to: 15s}]
@@ -186,7 +186,8 @@ scene:
       checks:
       - script: kubectl get pod web-c | grep -qE 'ErrImagePull|ImagePullBackOff'
     - text: Nodes pull images from a server called a registry, and this one [doesn't have the tag]('not found').
-      show: [container/*]
+      # On a phone, each named text reserves two lines, and this event needs eleven.
+      show: [container/*, "'Events:'", "'Failed to pull image'", "'rpc error'", "'NotFound'", "'failed to resolve'"]
       output: true
       timeline:
       - {at: 500ms, run: kubectl describe pod web-c}

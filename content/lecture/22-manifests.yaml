@@ -154,6 +154,8 @@ scene:
         [the file]('replicas: 3') says 3.
       show: [deployment/default/web, pod/default/web-*]
       output: true
+      # kubectl diff exits with 1 when it finds a difference.
+      fails: true
       timeline:
       - {at: 500ms, run: kubectl diff -f edited.yaml}
       duration: 2s

@@ -198,7 +198,7 @@ scene:
         [**readiness probe**]('readinessProbe') asks "are you ready?" by fetching [`/ready`]('/ready')
         [every second]('periodSeconds'). Two errors in a row, the `failureThreshold`, count as a no.
       show: [pod/default/web-*]
-      manifest: {lines: 11-16}
+      manifest: {lines: 11-15}
     - text: The [kubelet's probe](part/kubelet/node-1#readiness) of [web-a](container/default/web-a/web) passes, so the Pod is ready.
       view: {diagram: inside-kubelet, focus: pod/web-a}
       show: [all]
@@ -246,9 +246,10 @@ scene:
         working at all?" This one fetches `/healthz` every three seconds, and gives up on the container after
         [three failures]('failureThreshold') in a row.
       manifest: {lines: 17-22}
-    - text: "The process in the [container](container/default/web-a/web) freezes, so the [liveness probe](': liveness') fails too."
-      point: "': liveness'"
+    - text: "The process in the [container](container/default/web-a/web) freezes, so the [liveness probe]('livenessProbe') fails too."
+      point: "': liveness' | 'Failed probes'"
       show: [all]
+      manifest: {lines: 17-22}
       timeline:
       - {at: 500ms, run: kubectl exec web-a -- curl -s localhost/freeze}
       duration: 7s
@@ -275,14 +276,15 @@ scene:
     stages:
     - text: api needs [30 seconds]('needs 30 s') to start, but this probe gives up after [3 checks, 3 seconds apart]('periodSeconds' | 'failureThreshold').
       view: {diagram: pod, focus: pod/web-a}
-      manifest: {file: api.yaml, lines: "9, 11-17"}
-    - text: "The [liveness probe](': liveness') fails on every attempt, so [api](container/default/api/api) is killed before it can serve."
+      manifest: {file: api.yaml, lines: "11, 16-17"}
+    - text: "The [liveness probe]('livenessProbe') fails on every attempt, so [api](container/default/api/api) is killed before it can serve."
       passage: >-
         The same probe can do harm. The shop's [`api`](container/default/api/api) needs 30 seconds to start, but its
-        [liveness probe](': liveness') runs out of patience after about nine. The kubelet kills a healthy application
+        [liveness probe]('livenessProbe') runs out of patience after about nine. The kubelet kills a healthy application
         again and again, with a growing pause, the back-off, between attempts.
       show: [all]
-      point: "': liveness'"
+      point: "': liveness' | 'Failed probes'"
+      manifest: {file: api.yaml, lines: "11, 16-17"}
       timeline:
       - {at: 500ms, run: kubectl apply -f api.yaml}
       skip: [{from: 3s, to: 44s}]

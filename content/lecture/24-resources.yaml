@@ -125,9 +125,9 @@ scene:
   - name: Request
     text: Each Pod's requests reserve a part of the node.
     stages:
-    - text: All [Pods](pod/*) on this [node](node/node-1) share its two CPUs and its memory. How many Pods fit?
+    - text: All [Pods](pod/*) on this node share its two CPUs and its memory. How many Pods fit?
       passage: >-
-        This [node](node/node-1), the cluster's only computer, has two CPUs and about 2 GiB of memory that are
+        This node, the cluster's only computer, has two CPUs and about 2 GiB of memory that are
         **allocatable**, or available to Pods. [Two Pods](pod/*) share them so far: the shop's `web`, and
         `metrics-server`, which measures usage.
       show: [all]
@@ -137,7 +137,7 @@ scene:
         Each [`web` Pod](pod/default/web-*) requests 256Mi of memory, roughly 256 megabytes, and [500m]('cpu:') of
         CPU. The `m` means thousandths, so that's half a CPU.
       show: [box 'web']
-      manifest: {lines: "16, 18-21"}
+      manifest: {lines: 20}
     - text: Three [web Pods](box 'web') reserve most of the CPU, although they use very little.
       passage: >-
         Scale to [three `web` Pods](box 'web'), and 0.4 CPU is left, since `metrics-server` reserves 0.1. Each block is

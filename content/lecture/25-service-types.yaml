@@ -176,18 +176,18 @@ scene:
     text: A NodePort Service also opens a port on every node.
     stages:
     - text: "The type [NodePort]('type: NodePort') also opens [one port]('nodePort:') on every node."
-      manifest: {file: node-port.yaml, from: service.yaml, lines: "2, 6, 11-12"}
+      manifest: {file: node-port.yaml, from: service.yaml, lines: 12}
       timeline:
       - {at: 500ms, run: kubectl apply -f node-port.yaml}
       duration: 2s
       checks:
       - expect: {kind: Service, metadata: {name: web}, spec: {type: NodePort}}
-    - text: A [client outside](client/visitors) can now reach the [Pod](pod/default/web-a) through [that port](hop/0) on any running node.
+    - text: A [client outside](client/visitors) can now reach the Pod through [that port](hop/0) on any running node.
       passage: >-
         Change the type to **NodePort**, and every node also opens [a port](hop/0) for the Service, here 30080. Now
         [your terminal](client/visitors) can reach the shop from outside. It calls `node-1`, which forwards the request
-        to the [Pod](pod/default/web-a) on `node-2`.
-      show: [node/*]
+        to the Pod on `node-2`.
+      show: [node/*, pod/default/web-a]
       point: hop/0 '30080'
       timeline:
       - {at: 500ms, run: "curl 172.18.0.11:30080"}

@@ -254,11 +254,11 @@ scene:
       show: [all]
   - name: No request
     failure: true
-    text: Without a [CPU request]('FailedGetResourceMetric'), the HPA can't compute the utilization, and doesn't scale.
+    text: Without a CPU request, the HPA can't compute the utilization, and doesn't scale.
     stages:
     - text: "The target is a percentage of the [CPU request]('cpu: 100m'). This edit removes that request."
       manifest: {file: no-request.yaml, from: web.yaml, lines: 15-16}
-    - text: Without a CPU request, the HPA can't compute the [percentage](horizontalpodautoscaler/*@spec.metrics).
+    - text: Without a [CPU request]('ScalingActive'), the HPA can't compute the [percentage](horizontalpodautoscaler/*@spec.metrics).
       passage: >-
         One omission is enough to break all this. You remove the CPU request from the Deployment, and the
         [gauge](horizontalpodautoscaler/*@spec.metrics) shows a question mark. With nothing to take a percentage of,
@@ -272,7 +272,7 @@ scene:
       duration: 51s
       checks:
       - expect: {kind: HorizontalPodAutoscaler, status: {conditions: [{type: ScalingActive, status: "False", message: {$matches: missing request for cpu}}]}}
-    - text: The [four clients](deployment/default/load) return, but this time web stays at [one Pod](deployment/default/web).
+    - text: The [four clients](deployment/default/load) return, but this time web stays at [one Pod](horizontalpodautoscaler/* '1 Pod').
       point: horizontalpodautoscaler/* '1 Pod'
       show: [deployment/*, horizontalpodautoscaler/*, horizontalpodautoscaler/*@spec.metrics]
       timeline:

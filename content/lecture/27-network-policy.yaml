@@ -178,7 +178,6 @@ scene:
         Only `api` needs the database, but [web can connect to it](way/*/web>*/db) too. To prove that, you run `nc`, a
         tool that tests connections, inside the `web` Pod. The database's port, 5432, is open.
       show: [pod/default/web, "'db'"]
-      output: true
       timeline:
       - {at: 500ms, run: kubectl exec web -- nc -zv -w 2 db 5432}
       duration: 2s

@@ -31,23 +31,33 @@ function measure() {
 }
 
 /**
+ * Goes to the next stage, because the one that a visit opens keeps the shape of its still.
+ * @param {import("playwright-core").Page} page
+ */
+async function leaveStill(page) {
+  await advanceUntil(page, page.locator(".part-ring").first());
+  await keys(page, "PageDown");
+  await advanceUntil(page, page.locator(".stage:not(.has-pane) .part-ring").first());
+  await advance(page, 1);
+}
+
+/**
  * Runs a command, and waits until the card has some of its output.
  * @param {import("playwright-core").Page} page
  * @param {string} line
  * @param {string} printed
  */
 async function improvise(page, line, printed) {
-  await keys(page, "/");
-  await page.keyboard.type(`${line}\n`);
+  await page.locator("#present-command").fill(line);
+  await page.keyboard.press("Enter");
   await advanceUntil(page, page.locator(".stage-card", { hasText: printed }));
 }
 
 for (const size of SIZES) {
   test(`at ${size.width}x${size.height}, the diagram keeps its box through a step's cards, a drain and long output`, async () => {
-    const opened = await open("#scene/cluster/1/3", size);
+    const opened = await open("#scene/cluster/1/2", size);
     const { page } = opened;
-    await advanceUntil(page, page.locator(".part-ring").first());
-    await advance(page, 1);
+    await leaveStill(page);
     const { diagram } = await page.evaluate(measure);
 
     await keys(page, "PageDown");
@@ -64,7 +74,7 @@ for (const size of SIZES) {
 
 test("in a step without cards, output opens beside the diagram, and Close gives the width back", async () => {
   const { page } = await open("#scene/cluster/3", SIZES[0]);
-  await advanceUntil(page, page.locator(".part-ring").first());
+  await leaveStill(page);
   const before = await page.evaluate(measure);
 
   await improvise(page, "kubectl drain node-1 --ignore-daemonsets --force", "drained");

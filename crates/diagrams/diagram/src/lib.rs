@@ -40,7 +40,7 @@ pub use diagrams::{cluster_layout, layout, legend, whole};
 pub use marks::{DEFS, glyph_of, mark_name};
 pub use names::DrawnName;
 pub use painter::{Class, NameBox, Painter, Run, Shape};
-pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, fill_stage, scale_for};
+pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, fill_stage, scale_for, stage_size};
 pub use scene::{
     Emphasis, Emphasized, Figure, Folding, LeftOut, Link, LinkTarget, Missing, Part, PlacedKnob,
     Scene, ShownField, Size, Way, along,

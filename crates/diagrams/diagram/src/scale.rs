@@ -5,6 +5,8 @@
 
 use std::ops::RangeInclusive;
 
+use protocol::View;
+
 use crate::area::Area;
 use crate::batch::BATCH_FROM;
 use crate::board::Board;
@@ -20,8 +22,8 @@ const STAGE_LAYOUT_MIN: Size = Size { w: 800.0, h: 372.0 };
 /// The same for one of two diagrams, which may shrink to this share of its largest scale.
 const HALF_LAYOUT_MIN: Size = Size { w: 450.0, h: 214.0 };
 const HALF_SCALE_SHARE_MIN: f64 = 0.7;
-/// The height below which a phone's diagrams leave out parts. Above a card, a stage scrolls instead.
-const PHONE_STAGE_H_MIN: f64 = 436.0;
+/// The height below which some diagrams leave out objects or results on a phone.
+const COMPLETE_NARROW_H: f64 = 436.0;
 const SCALE_MAX: f64 = 3.0;
 /// A scale is a multiple of one such step.
 const STEPS_PER_UNIT: f64 = 20.0;
@@ -53,15 +55,22 @@ pub fn fill(
     fill_between(board, pane, scale_min..=scale_for(pane), layout)
 }
 
+/// Returns the size to lay out a stage's diagram for. Above a phone's card, most diagrams become more
+/// compact. Those that would leave something out keep their height, and scroll to the stage's parts.
+pub fn stage_size(view: View, pane: Size) -> Size {
+    let needs_height = matches!(
+        view,
+        View::Pod | View::Namespace | View::NetworkPolicies | View::ApiServer | View::Kubelet
+    );
+    let is_narrow = Area { w: pane.w, ..Area::default() }.is_narrow();
+    if needs_height && is_narrow { Size { h: pane.h.max(COMPLETE_NARROW_H), ..pane } } else { pane }
+}
+
 /// Like [`fill`], for a stage of a scene. An audience can't scroll, so a diagram that doesn't fit
 /// at the projected scale isn't enlarged.
 pub fn fill_stage(board: &Board, pane: Size, layout: &dyn Fn(Size) -> Scene) -> (Scene, f64) {
-    let is_phone = Area { w: pane.w, ..Area::default() }.is_narrow();
     let projected = if board.is_half {
         fill_half(board, pane, layout)
-    } else if is_phone {
-        let h = pane.h.max(PHONE_STAGE_H_MIN);
-        (at_scale(Size { h, ..pane }, 1.0, layout), 1.0)
     } else {
         let largest = scale_for(pane).max(scale_within(pane, STAGE_LAYOUT_MIN));
         fill_between(board, pane, largest.min(PROJECTED_SCALE)..=largest, layout)

@@ -19,7 +19,7 @@ use crate::diagrams::{TOP, application};
 use crate::svg::escaped;
 use crate::{
     Board, CardLayout, DEFS, Emphasis, Emphasized, FigureAreas, STYLE, Scene, Size, at_scale,
-    fill_stage, layout, svg, whole,
+    fill_stage, layout, stage_size, svg, whole,
 };
 pub use article::for_article;
 pub use futures::future_pane;
@@ -218,7 +218,7 @@ impl Still {
 pub fn stage_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
     let lay_out = |size| layout(view, board, size);
     if view != View::Application {
-        return fill_stage(board, pane, &lay_out);
+        return fill_stage(board, stage_size(view, pane), &lay_out);
     }
 
     let scale = application::detailed_scale(board, pane).unwrap_or(1.0);

@@ -50,9 +50,11 @@ pub fn diagram_pane(page: &Page) -> Option<Size> {
 
 /// Returns the space that the step has reserved, or else the space that some output needs.
 fn card_space(page: &Page) -> Option<CardSpace> {
-    // Two futures need the whole figure.
-    let stage = page.open_stage().filter(|_| !page.run.time.is_split());
-    let reserved = stage.and_then(|stage| stage.card_space);
+    let mut reserved = page.open_stage().and_then(|stage| stage.card_space);
+    if page.run.time.is_split() {
+        // Two futures need the whole figure.
+        reserved = None;
+    }
     reserved.or_else(|| shown_output(page).map(|_| CardSpace::IMPROVISED))
 }
 
@@ -133,9 +135,13 @@ fn CardArea(props: &CardAreaProps) -> Html {
     let is_used = props.space.is_some() && size.w > 0.0 && size.h > 0.0;
     use_diagram_margin(node.clone(), is_used.then(|| margin(on_screen(areas.diagram), size)));
 
-    // The card has the screen's own size, because a small figure would make its text unreadable.
-    let card = props.card.as_ref().filter(|_| is_used);
-    let layout = card.map(|card| card.layout(on_screen(areas.card)));
+    let card = if is_used { props.card.as_ref() } else { None };
+    let layout = card.map(|card| card.layout(areas.card)).map(|layout| CardLayout {
+        area: on_screen(layout.area),
+        font_size: layout.font_size * zoom,
+        scale: layout.scale * zoom,
+        ..layout
+    });
     html! {
         <div class="card-area" ref={node}>{ for layout.map(|layout| card_html(&layout, props)) }</div>
     }

@@ -5,8 +5,10 @@ use protocol::CardSpace;
 use super::layout::height_for_lines;
 use crate::{Area, Size};
 
-/// The share of a wide figure that the card takes, unless it takes half.
-const WIDTH_SHARE: f64 = 0.32;
+/// The least and the most of a wide figure that the card takes, unless it takes half.
+const WIDTH_SHARES: (f64, f64) = (0.28, 0.32);
+/// The width that a diagram needs to have three parts side by side.
+const DIAGRAM_W_MIN: f64 = 600.0;
 /// The most of a narrow figure that the card takes.
 const HEIGHT_SHARE_MAX: f64 = 0.5;
 /// The gap around a card that is beside the diagram, as a share of the figure's height.
@@ -41,7 +43,12 @@ impl FigureAreas {
             return FigureAreas { diagram, card: card.padded(NARROW_MARGIN, NARROW_MARGIN) };
         }
 
-        let share = if space == CardSpace::Half { 0.5 } else { WIDTH_SHARE };
+        let share = match space {
+            CardSpace::Lines(_) => {
+                (1.0 - DIAGRAM_W_MIN / whole.w).clamp(WIDTH_SHARES.0, WIDTH_SHARES.1)
+            }
+            CardSpace::Half => 0.5,
+        };
         let (card, diagram) = whole.split_right((whole.w * share).round(), 0.0);
         // The diagram has its own margin on the side of the card.
         let margin = (whole.h * MARGIN_SHARE).round();

@@ -21,8 +21,8 @@ const FONT_SIZE_MIN: f64 = 12.0;
 
 /// The width that a scroll bar takes from the text.
 const SCROLL_BAR_W: f64 = 8.0;
-/// How much the continuation of a wrapped line is indented.
-const HANGING_INDENT: &str = "  ";
+/// How much further the continuation of a wrapped line is indented.
+const HANGING_INDENT: usize = 2;
 
 /// A card's text, fitted to an area.
 #[derive(Clone, Debug, PartialEq)]
@@ -148,8 +148,7 @@ impl TextSpace {
     /// Fits output. It stays as it was printed if that is readable, and is otherwise rearranged.
     fn fit_output(&self, rows: &[CardRow]) -> Option<Fitted> {
         let readable = READABLE_FONT_SIZE * self.scale;
-        let as_printed = self.unwrapped(rows, readable);
-        as_printed
+        self.unwrapped(rows, readable)
             .or_else(|| self.unwrapped(&table::fold(rows, usize::MAX), readable))
             .or_else(|| self.wrapped(rows, WRAPPED_FONT_SIZE_MAX * self.scale))
     }
@@ -194,17 +193,20 @@ fn height(rows: &[CardRow]) -> f64 {
 
 /// Folds the tables, and breaks the other long rows, after a space where possible.
 fn wrap(rows: &[CardRow], columns: usize) -> Vec<CardRow> {
-    let columns = columns.max(2 * HANGING_INDENT.len());
+    let columns = columns.max(1);
     let mut wrapped = Vec::new();
 
     for row in table::fold(rows, columns) {
+        let own_indent = row.text.len() - row.text.trim_start().len();
+        let hanging = " ".repeat((own_indent + HANGING_INDENT).min(columns / 4));
+
         let mut indent = "";
         let mut rest = row.text.as_str();
         while let Some((limit, next)) = rest.char_indices().nth(columns - indent.len()) {
             let space = rest[..limit].rfind(' ').filter(|at| *at > limit / 3 && next != ' ');
             let (start, end) = rest.split_at(space.unwrap_or(limit));
             wrapped.push(row.with_text(format!("{indent}{}", start.trim_end())));
-            indent = HANGING_INDENT;
+            indent = &hanging;
             rest = end.trim_start();
         }
         wrapped.push(row.with_text(format!("{indent}{rest}")));

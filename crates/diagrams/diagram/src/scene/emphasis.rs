@@ -103,11 +103,13 @@ impl Scene {
         scene.show_controls(&shown);
         let view = scene.view_around([&shown, &named], visible_h);
 
-        // A translated caption doesn't match its selector. Skip fading then, so that it stays readable.
-        let card = stage.card.as_ref().and_then(|_| emphasis.card());
+        // An earlier stage's card marks no lines.
+        let card = if stage.card.is_some() { emphasis.card() } else { None };
         let is_on_card = |parts: &[PartSelector]| {
             card.as_ref().is_some_and(|card| parts.iter().any(|part| card.has_part(part)))
         };
+
+        // A translated caption doesn't match its selector. Skip fading then, so that it stays readable.
         let has_lost_part = emphasis.is_finished
             && mentions
                 .iter()

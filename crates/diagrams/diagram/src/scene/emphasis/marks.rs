@@ -11,7 +11,9 @@ use crate::style::{T13, T14, T15, T18, T20, T24, T28, TextStyle};
 
 /// The gap between an outline and a part that has no edge of its own.
 pub(super) const RING_GAP: f64 = 3.5;
-/// The height below which such a part is a row, whose outline would cross the text of the next one.
+/// How far outside of an outline its halo is.
+const HALO_GAP: f64 = 1.0;
+/// The height below which a part without an edge is a row, whose outline would cross the text of the next one.
 const ROW_H_MAX: f64 = 32.0;
 /// How far apart the edges of two parts may be, to count as the same part.
 const EDGE_TOLERANCE: f64 = 2.0;
@@ -87,7 +89,7 @@ impl Scene {
         let around = (part.area.grown(gap), part.radius + gap);
         let (area, radius) = self.own_box(part.area).unwrap_or(around);
         // The halo keeps the outline visible on a component's dark background.
-        self.painter().rounded(area, radius, "part-halo");
+        self.painter().rounded(area.grown(HALO_GAP), radius + HALO_GAP, "part-halo");
         self.painter().rounded(area, radius, &format!("part-ring part-{color}"));
 
         // Without its tip, an arrow would look like a blocked line.
@@ -119,11 +121,12 @@ impl Scene {
                 let plate = plate_of(placed(text));
                 !obstacles.iter().any(|obstacle| obstacle.overlaps(plate))
             };
-            let larger = LARGER_SIZES.iter().filter_map(|size| enlarged(&shapes[index], *size));
-            let mut text = larger
-                .take_while(|_| mark.grows)
-                .find(has_room)
-                .unwrap_or_else(|| shapes[index].clone());
+            let mut text = shapes[index].clone();
+            if mark.grows {
+                let mut larger =
+                    LARGER_SIZES.iter().filter_map(|size| enlarged(&shapes[index], *size));
+                text = larger.find(has_room).unwrap_or(text);
+            }
 
             // The plate appears at the same step of a decision as its text.
             let Area { x, y, w, h } = plate_of(bounds(&text));
