@@ -96,13 +96,19 @@ impl Page {
         }
 
         let path = |view: &FileView| view.file.as_ref().map(|file| file.path.clone());
-        if path(&view) != path(&self.editor.files) {
+        let is_other_file = path(&view) != path(&self.editor.files);
+        if is_other_file {
             self.editor.scene = Rc::default();
         }
 
         let is_first_view = self.editor.files.file.is_none();
         // A scene's file isn't part of the cluster, so only the editor shows that it's still there.
-        if is_first_view && view.file.as_ref().is_some_and(|file| file.is_scene) {
+        // The copy that a new run was opened for can arrive after that run's first view.
+        if let Some(file) = &view.file
+            && file.is_scene
+            && is_other_file
+            && (is_first_view || *file.text == *self.editor.draft.text)
+        {
             self.reveal(Tab::Files);
         }
         self.editor.files = Rc::new(view);

@@ -189,7 +189,8 @@ mod tests {
     }
 
     fn open(page: &mut Page, path: &str, is_scene: bool) {
-        let file = ShownFile { path: path.into(), is_scene, ..ShownFile::default() };
+        let text = if is_scene { "scene:" } else { "kind: Pod" }.into();
+        let file = ShownFile { path: path.into(), text, is_scene, ..ShownFile::default() };
         let view = FileView { file: Some(file), ..FileView::default() };
         page.receive(Message::Files(FileMessage::View(view)));
     }
@@ -228,6 +229,16 @@ mod tests {
         page.open_tab(Tab::Terminal);
         page.open_tab(Tab::Diagram);
         assert!(page.edited_scene().is_none());
+    }
+
+    #[test]
+    fn a_copy_is_shown_although_another_file_arrives_first() {
+        let mut page = Page::default();
+        page.edit("", "scene:");
+        page.open_tab(Tab::Terminal);
+        open(&mut page, "hello.yaml", false);
+        open(&mut page, "copy.yaml", true);
+        assert!(page.edited_scene().is_some());
     }
 
     #[test]
