@@ -105,10 +105,10 @@ scene:
       duration: 2s
       checks:
       - script: "! kubectl get pods | grep web"
-    - text: "Kubernetes solves that: [you](client/kubectl) say what should run, and the [control plane](lane/control-plane) keeps it running."
+    - text: "Kubernetes solves that: [you](client/kubectl) say what should run, and the [control plane](lane/control-plane | 'kube-apiserver') keeps it running."
       passage: >-
         A cluster has two halves. The nodes are the machines that run your Pods, and the
-        [**control plane**](lane/control-plane) is the set of components that decide what runs where. The shop's `api`
+        [**control plane**](lane/control-plane | 'kube-apiserver') is the set of components that decide what runs where. The shop's `api`
         and `db` are running, but its website has been deleted, and [you](client/kubectl) want it back.
       show: [all]
       hide: [lane/waiting, part/kubelet/*, part/kube-proxy/*, service/*, "box 'Cordon'"]

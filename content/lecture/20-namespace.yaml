@@ -369,7 +369,7 @@ scene:
       duration: 30s
       checks:
       - expect: {kind: Deployment, metadata: {namespace: ingress-nginx}, status: {readyReplicas: 1}}
-    - text: "The [Ingress controller](pod/ingress-nginx/*) sends a request for dev.shop.example to the shop in [dev](namespace/dev | 'namespace: dev')."
+    - text: "The [Ingress controller](pod/ingress-nginx/* | 'rules:') sends a request for dev.shop.example to the shop in [dev](namespace/dev | 'namespace: dev')."
       show: [all]
       manifest: {file: hosts.yaml, lines: "21, 24, 28"}
       timeline:
@@ -378,12 +378,13 @@ scene:
       duration: 5s
       checks:
       - {script: curl -s dev.shop.example, output: "Welcome to the shop: 3 items"}
-    - text: The whole shop also runs in [prod](namespace/prod 'prod'), at shop.example, behind the same [Ingress controller](pod/ingress-nginx/*).
+    - text: The whole shop also runs in [prod](namespace/prod 'prod'), at shop.example, behind the same [Ingress controller](pod/ingress-nginx/* | 'rules:').
       passage: >-
-        Finally, you add one [Ingress controller](pod/ingress-nginx/*), the proxy that lets customers in. It sends
-        `shop.example` to [`prod`](namespace/prod 'prod'), and `dev.shop.example` to the copy. This picture holds the
-        whole guide so far: Pods, the Services between them, their configuration and their storage.
+        Finally, you add one [Ingress controller](pod/ingress-nginx/* | 'rules:'), the proxy that lets customers in. It
+        sends `shop.example` to [`prod`](namespace/prod 'prod'), and `dev.shop.example` to the copy. This picture holds
+        the whole guide so far: Pods, the Services between them, their configuration and their storage.
       show: [all]
+      manifest: {file: hosts.yaml, lines: "2, 5, 9"}
       timeline:
       - {at: 500ms, run: curl shop.example}
       duration: 2s
