@@ -41,7 +41,7 @@ async function startDemo(page) {
   await press(page, "Present these notes");
   await page.locator(".deck-slide[data-layout]").waitFor();
   await keys(page, "PageDown");
-  await advanceUntil(page, page.locator(".present-last", { hasText: "deployment.apps/demo created" }));
+  await advanceUntil(page, page.locator(".stage-card", { hasText: "deployment.apps/demo created" }));
 }
 
 /**
@@ -69,7 +69,7 @@ test("long output scrolls from its start, and a slide with only text takes comma
 
   await keys(page, "PageDown");
   await page.locator(".text-slide", { hasText: "Any?" }).waitFor();
-  assert.equal(await page.getByText("Allocatable:").count(), 0);
+  assert.equal(await output.count(), 0);
   await improvise(page, "kubectl get pods -A");
   await advanceUntil(page, output.filter({ hasText: /^NAMESPACE.*demo/s }));
   assert.equal(await output.evaluate((block) => block.scrollTop), 0);
@@ -152,7 +152,7 @@ test("the editor compares with the slides' cluster, and returns to the command l
   await page.locator(".differs", { hasText: "in the cluster: 1" }).waitFor();
 
   await page.keyboard.type(":wq\n");
-  await advanceUntil(page, page.locator(".present-command", { hasText: "deployment.apps/demo edited" }));
+  await advanceUntil(page, page.getByText("deployment.apps/demo edited"));
   await page.locator("#present-command:focus").waitFor();
   assert.equal(await page.locator(".dock").isVisible(), false);
   assertQuiet(opened);
