@@ -6,6 +6,7 @@ use i18n::t;
 use protocol::{AppliedLine, CursorRequest, FileMessage, FileView, Problem};
 use yew::AttrValue;
 
+use super::notice::NoticeTopic;
 use super::notice_action::NoticeAction;
 use super::{Notice, Page, ScenePreviewState, Tab};
 
@@ -125,7 +126,7 @@ impl Page {
             self.editor.files.tabs.iter().any(|tab| tab.path == file.path && tab.is_edited);
         let is_draft = is_edited && file.saved.as_ref() != Some(&file.text) && !file.has_conflict;
         let is_restored =
-            self.toasts.notice.as_ref().is_some_and(|notice| notice.is_about_resuming);
+            self.toasts.notice.as_ref().is_some_and(|notice| notice.topic == NoticeTopic::Resumed);
 
         if is_draft && is_restored {
             let notice = Notice::of(t!("web-notice-draft-restored", name = file.path));

@@ -44,7 +44,7 @@ impl ToastState {
 
     /// Replaces the current notice. A warning about unsaved work gets its own place.
     pub(super) fn show(&mut self, notice: Notice) {
-        if notice.is_unsaved {
+        if notice.topic == NoticeTopic::UnsavedWork {
             self.notice = None;
             self.warn(notice);
         } else {
@@ -103,18 +103,27 @@ impl ToastState {
 pub struct Notice {
     /// Whether it reports an error.
     pub is_error: bool,
-    /// Whether it warns that work isn't saved.
-    pub is_unsaved: bool,
-    /// Whether it only says how far the run that the user has left is saved.
-    pub is_about_left_run: bool,
-    /// Whether it only says that the saved run is back.
-    pub is_about_resuming: bool,
+    /// What it's about, if the page treats that specially.
+    pub topic: NoticeTopic,
     /// The message text.
     pub text: String,
     /// The action behind the Undo button, if there is one.
     pub undo: Option<UserAction>,
     /// The button in its place, if there is one.
     pub button: Option<NoticeAction>,
+}
+
+/// The topics of notices that the page places, updates or replaces specially.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NoticeTopic {
+    /// Work isn't saved.
+    UnsavedWork,
+    /// How far the run that the user has left is saved, and nothing else.
+    LeftRun,
+    /// The saved run is back, and nothing else.
+    Resumed,
+    /// Anything else.
+    Other,
 }
 
 impl Notice {
@@ -127,9 +136,7 @@ impl Notice {
     pub fn of(text: impl Into<String>) -> Notice {
         Notice {
             is_error: false,
-            is_unsaved: false,
-            is_about_left_run: false,
-            is_about_resuming: false,
+            topic: NoticeTopic::Other,
             text: text.into(),
             undo: None,
             button: None,
@@ -154,7 +161,7 @@ impl Notice {
 
     /// Creates a warning that work isn't saved. It stays until it's closed.
     pub fn unsaved(text: impl Into<String>) -> Notice {
-        Notice { is_unsaved: true, ..Notice::bad(text) }
+        Notice { topic: NoticeTopic::UnsavedWork, ..Notice::bad(text) }
     }
 
     /// Returns how long the notice is shown. It stays if its button is the only way to go on.

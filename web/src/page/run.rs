@@ -7,6 +7,7 @@ use protocol::{Micros, Milestone, Moment, SceneAddress, Subscription};
 
 use super::browser::RequestsState;
 use super::diagram_area::DiagramAreaState;
+use super::notice::NoticeTopic;
 use super::notice_action::NoticeAction;
 use super::scene::SceneState;
 use super::time::TimeState;
@@ -143,7 +144,7 @@ impl Page {
         {
             notice.text.extend([" ", text]);
             notice.button = button.clone();
-            notice.is_about_resuming = false;
+            notice.topic = NoticeTopic::Other;
         }
         self.toasts.show_with_navigation(notice);
         self.announce_draft();
@@ -185,7 +186,8 @@ fn replay_notice(
 
     let button = resumed.then_some(NoticeAction::Anew);
     let is_error = same == Some(false) || (!resumed && !removed_files.is_empty());
-    Notice { is_error, is_about_resuming: resumed && !is_error, button, ..Notice::of(text) }
+    let topic = if resumed && !is_error { NoticeTopic::Resumed } else { NoticeTopic::Other };
+    Notice { is_error, topic, button, ..Notice::of(text) }
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use i18n::t;
 use yew::prelude::*;
 
+use super::notice::NoticeTopic;
 use super::notice_action::NoticeAction;
 use super::{Notice, Page, Phase};
 use crate::runs::saving_state::{SavingState, WriteStatus};
@@ -16,7 +17,7 @@ pub(super) fn notice_of_left_run(saving: &SavingState, id: String) -> Notice {
         Some(WriteStatus::Pending) => t!("web-notice-previous-saving"),
         Some(WriteStatus::Stalled | WriteStatus::Failed) => t!("web-notice-previous-unsaved"),
     };
-    Notice { is_about_left_run: true, ..Notice::of(text).with(NoticeAction::Return(id)) }
+    Notice { topic: NoticeTopic::LeftRun, ..Notice::of(text).with(NoticeAction::Return(id)) }
 }
 
 impl Page {
@@ -34,7 +35,7 @@ impl Page {
         self.saving = Rc::new(saving);
 
         if let Some(notice) = &mut self.toasts.notice
-            && notice.is_about_left_run
+            && notice.topic == NoticeTopic::LeftRun
             && let Some(NoticeAction::Return(id)) = notice.button.clone()
         {
             *notice = notice_of_left_run(&self.saving, id);

@@ -183,7 +183,9 @@ mod tests {
 
     fn presentation(names: &[&str]) -> Presentation {
         let mut presentation = Presentation::default();
-        (1..).zip(names).for_each(|(at, name)| presentation.add(bookmark(at * 10, name)));
+        for (at, name) in (1..).zip(names) {
+            presentation.add(bookmark(at * 10, name));
+        }
         presentation
     }
 

@@ -75,14 +75,14 @@ pub fn TabBar(props: &TabBarProps) -> Html {
     html! {
         <div class="tab-bar">
             <div class="tabs" role="group" aria-label={t!("web-workspace-tabs")}>
-                { for props.tabs.iter().map(|tab| button(*tab, "tab", props, &bus)) }
+                { for props.tabs.iter().map(|tab| button(*tab, props, &bus)) }
                 if !props.folded.is_empty() {
                     <details class="menu" id="more-tabs">
                         <summary class={classes!("tab", "more", open_folded.map(|_| "open"))}>
                             { open_folded.map_or(t!("web-workspace-more"), |tab| title(*tab)) }
                         </summary>
                         <div class="popup">
-                            <ul>{ for props.folded.iter().map(|tab| html! { <li>{ button(*tab, "", props, &bus) }</li> }) }</ul>
+                            <ul>{ for props.folded.iter().map(|tab| html! { <li>{ button(*tab, props, &bus) }</li> }) }</ul>
                         </div>
                     </details>
                 }
@@ -94,15 +94,16 @@ pub fn TabBar(props: &TabBarProps) -> Html {
     }
 }
 
-fn button(tab: Tab, class: &'static str, props: &TabBarProps, bus: &Bus) -> Html {
+fn button(tab: Tab, props: &TabBarProps, bus: &Bus) -> Html {
     let is_phone = props.is_phone;
+    let is_folded = props.folded.contains(&tab);
     let onclick = bus.act.reform(move |_: MouseEvent| {
         close_menus();
         match tab {
             Tab::Terminal if !is_phone => focus(PROMPT),
             Tab::Files if !is_phone => focus(EDITOR),
             // The menu's buttons disappear with it.
-            _ if class.is_empty() => focus("#more-tabs > summary"),
+            _ if is_folded => focus("#more-tabs > summary"),
             _ => {}
         }
         Action::Layout(LayoutAction::Open(tab))
@@ -110,7 +111,7 @@ fn button(tab: Tab, class: &'static str, props: &TabBarProps, bus: &Bus) -> Html
 
     let is_open = props.open.contains(&tab);
     html! {
-        <button type="button" class={classes!(class, is_open.then_some("open"))} data-tab={tab.name()} {onclick}
+        <button type="button" class={classes!((!is_folded).then_some("tab"), is_open.then_some("open"))} data-tab={tab.name()} {onclick}
             aria-pressed={is_open.to_string()}>
             { title(tab) }
             if tab == Tab::Details && props.problems > 0 {

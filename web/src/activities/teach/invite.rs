@@ -45,6 +45,20 @@ enum Kind {
     Address,
 }
 
+impl Kind {
+    const ALL: [Kind; 5] = [Kind::Lesson, Kind::Track, Kind::Exam, Kind::Task, Kind::Address];
+
+    fn label(self) -> &'static str {
+        match self {
+            Kind::Lesson => t!("web-assign-lesson"),
+            Kind::Track => t!("web-assign-track"),
+            Kind::Exam => t!("web-assignment-exam"),
+            Kind::Task => t!("web-assign-task"),
+            Kind::Address => t!("web-assign-address"),
+        }
+    }
+}
+
 /// The teacher's choices.
 #[derive(Clone, Default, PartialEq)]
 struct InviteForm {
@@ -147,51 +161,12 @@ fn controls(
     is_cluster: bool,
 ) -> Html {
     let form = &**state;
-    let edit = |change: fn(&mut InviteForm, String)| {
-        let state = state.clone();
-        Callback::from(move |value: String| {
-            let mut form = InviteForm { is_touched: true, ..(*state).clone() };
-            change(&mut form, value);
-            state.set(form);
-        })
-    };
-
-    let kinds = [
-        (Kind::Lesson, t!("web-assign-lesson")),
-        (Kind::Track, t!("web-assign-track")),
-        (Kind::Exam, t!("web-assignment-exam")),
-        (Kind::Task, t!("web-assign-task")),
-        (Kind::Address, t!("web-assign-address")),
-    ];
-
-    let tab = |(kind, label): (Kind, &'static str)| {
-        let next = InviteForm { kind, choice: String::new(), is_touched: true, ..form.clone() };
-        let state = state.setter();
-        let onclick = Callback::from(move |_: MouseEvent| state.set(next.clone()));
-        let is_open = kind == form.kind;
-        html! { <button type="button" class={classes!(is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>{ label }</button> }
-    };
-    let switch = |label: &'static str, is_locked: bool, toggle: fn(&mut InviteForm, String)| {
-        html! {
-            <label class="check"><input type="checkbox" checked={!is_locked} onchange={edit(toggle).reform(|_: Event| String::new())} />{ label }</label>
-        }
-    };
-
-    let onchoose = edit(|form, value| form.choice = value);
-    let label = if form.kind == Kind::Lesson {
-        t!("web-teach-lesson")
-    } else {
-        kinds[form.kind as usize].1
-    };
-
-    let limit = |(index, count): (usize, &u32)| {
-        (index.to_string().into(), t!("web-course-minutes", count = *count).into())
-    };
-    let limits: Options = LIMITS_MINUTES.iter().enumerate().map(limit).collect();
+    let onchoose = edit(state, |form, value| form.choice = value);
+    let label = if form.kind == Kind::Lesson { t!("web-teach-lesson") } else { form.kind.label() };
 
     html! {
         <>
-            <p class="choice" role="group" aria-label={t!("web-assign-kind")}>{ for kinds.into_iter().map(tab) }</p>
+            <p class="choice" role="group" aria-label={t!("web-assign-kind")}>{ for Kind::ALL.map(|kind| kind_button(kind, state)) }</p>
             <p class="row">
                 if form.kind == Kind::Address {
                     <input type="text" class="field" inputmode="url" aria-label={label} placeholder="https://github.com/…/course.yaml"
@@ -200,16 +175,59 @@ fn controls(
                     <Select {label} {options} {value} {onchoose} />
                 }
                 if matches!(form.kind, Kind::Exam | Kind::Task) {
-                    <Select label={t!("web-exam-limit")} options={limits} value={form.limit.to_string()}
-                        onchoose={edit(|form, index| form.limit = index.parse().unwrap_or(0))} />
-                    { switch(t!("web-assign-results"), form.locks.solution, |form, _| form.locks.solution ^= true) }
+                    { limit_select(state) }
+                    { lock_checkbox(t!("web-assign-results"), state, |locks| &mut locks.solution) }
                 } else if !is_cluster {
-                    { switch(t!("web-teach-hints"), form.locks.hints, |form, _| form.locks.hints ^= true) }
-                    { switch(t!("web-teach-solutions"), form.locks.solution, |form, _| form.locks.solution ^= true) }
+                    { lock_checkbox(t!("web-teach-hints"), state, |locks| &mut locks.hints) }
+                    { lock_checkbox(t!("web-teach-solutions"), state, |locks| &mut locks.solution) }
                 }
             </p>
         </>
     }
+}
+
+/// Returns a callback that changes the form with the value that it gets.
+fn edit<T>(
+    state: &UseStateHandle<InviteForm>,
+    change: impl Fn(&mut InviteForm, T) + 'static,
+) -> Callback<T> {
+    let state = state.clone();
+    Callback::from(move |value| {
+        let mut form = InviteForm { is_touched: true, ..(*state).clone() };
+        change(&mut form, value);
+        state.set(form);
+    })
+}
+
+fn kind_button(kind: Kind, state: &UseStateHandle<InviteForm>) -> Html {
+    let is_open = kind == state.kind;
+    let onclick = edit(state, move |form, _: MouseEvent| {
+        form.kind = kind;
+        form.choice.clear();
+    });
+    html! { <button type="button" class={classes!(is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>{ kind.label() }</button> }
+}
+
+fn limit_select(state: &UseStateHandle<InviteForm>) -> Html {
+    let mut options = Options::new();
+    for (index, count) in LIMITS_MINUTES.into_iter().enumerate() {
+        options.push((index.to_string().into(), t!("web-course-minutes", count).into()));
+    }
+
+    let onchoose = edit(state, |form, index: String| form.limit = index.parse().unwrap_or(0));
+    html! { <Select label={t!("web-exam-limit")} {options} value={state.limit.to_string()} {onchoose} /> }
+}
+
+/// Renders a checkbox for one kind of help, which is checked unless that is locked.
+fn lock_checkbox(
+    label: &str,
+    state: &UseStateHandle<InviteForm>,
+    lock: fn(&mut Locks) -> &mut bool,
+) -> Html {
+    let mut locks = state.locks;
+    let is_locked = *lock(&mut locks);
+    let onchange = edit(state, move |form, _: Event| *lock(&mut form.locks) = !is_locked);
+    html! { <label class="check"><input type="checkbox" checked={!is_locked} {onchange} />{ label }</label> }
 }
 
 fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -> Options {

@@ -1,5 +1,8 @@
 //! The dialog that opens a file or a folder from an address.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use i18n::t;
 use protocol::FROM;
 use yew::prelude::*;
@@ -55,74 +58,84 @@ impl Attempt {
     }
 }
 
+/// Downloads the address in the field, and shows how that goes.
+#[derive(Clone)]
+struct Downloader {
+    bus: Bus,
+    attempt: UseStateSetter<Option<Attempt>>,
+    /// Cleared when the dialog closes, and replaced when the user types, so that a late result is ignored.
+    address: Rc<RefCell<String>>,
+    /// Counts the downloads. One that waits for a retry can outlast the next one for the same address.
+    count: Rc<RefCell<u32>>,
+}
+
+impl Downloader {
+    fn start(&self, is_allowed: bool) {
+        let address = self.address.borrow().clone();
+        *self.count.borrow_mut() += 1;
+        let number = *self.count.borrow();
+        self.attempt.set(Some(Attempt::Running(None)));
+
+        let on_wait = {
+            let downloader = self.clone();
+            let address = address.clone();
+            move |wait| {
+                if downloader.is_current(&address, number) {
+                    downloader.attempt.set(Some(Attempt::Running(Some(wait_text(&wait)))));
+                }
+            }
+        };
+
+        let downloader = self.clone();
+        let arguments = [address.trim().into(), is_allowed.into()];
+        call_with_retries("download", &arguments, on_wait, move |result| {
+            if downloader.is_current(&address, number) {
+                downloader.finish(address.trim(), result);
+            }
+        });
+    }
+
+    fn is_current(&self, address: &str, number: u32) -> bool {
+        *self.address.borrow() == address && *self.count.borrow() == number
+    }
+
+    fn finish(&self, address: &str, result: JsRecord) {
+        match Outcome::of(&result) {
+            Outcome::Done => {
+                self.bus.act.emit(Action::Dialog(DialogAction::Downloaded));
+                open(&self.bus, address, &result);
+            }
+            Outcome::NeedsConsent => {
+                self.attempt.set(Some(Attempt::NeedsConsent { host: result.text("host") }));
+            }
+            Outcome::Status(_) | Outcome::Failed(_) => {
+                self.attempt.set(Some(Attempt::Failed(result)));
+            }
+        }
+    }
+}
+
 /// Renders the address field, and the request for consent, the progress or the error.
 #[component]
 pub fn OpenAddress(props: &OpenAddressProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let address = use_state(|| props.address.to_string());
-    let result = use_state(|| None::<Attempt>);
-    let attempts = use_mut_ref(|| 0_u32);
-
-    // Cleared when the dialog closes or the address changes, so that a late result is ignored.
-    let wanted = use_mut_ref(|| props.address.to_string());
-
-    let download = {
-        let result = result.setter();
-        let wanted = wanted.clone();
-        move |is_allowed: bool| {
-            let bus = bus.clone();
-            let result = result.clone();
-            let wanted = wanted.clone();
-            let address = wanted.borrow().clone();
-            result.set(Some(Attempt::Running(None)));
-
-            // A download that waits for a retry can outlast the next one for the same address.
-            *attempts.borrow_mut() += 1;
-            let is_current = {
-                let (attempts, attempt) = (attempts.clone(), *attempts.borrow());
-                let address = address.clone();
-                move || *wanted.borrow() == address && *attempts.borrow() == attempt
-            };
-            let on_wait = {
-                let result = result.clone();
-                let is_current = is_current.clone();
-                move |wait| {
-                    if is_current() {
-                        result.set(Some(Attempt::Running(Some(wait_text(&wait)))));
-                    }
-                }
-            };
-
-            let arguments = [address.trim().into(), is_allowed.into()];
-            call_with_retries("download", &arguments, on_wait, move |found| {
-                if !is_current() {
-                    return;
-                }
-                match Outcome::of(&found) {
-                    Outcome::Done => {
-                        bus.act.emit(Action::Dialog(DialogAction::Downloaded));
-                        open(&bus, address.trim(), &found);
-                    }
-                    Outcome::NeedsConsent => {
-                        result.set(Some(Attempt::NeedsConsent { host: found.text("host") }));
-                    }
-                    Outcome::Status(_) | Outcome::Failed(_) => {
-                        result.set(Some(Attempt::Failed(found)));
-                    }
-                }
-            });
-        }
+    let attempt = use_state(|| None::<Attempt>);
+    let downloader = Downloader {
+        bus,
+        attempt: attempt.setter(),
+        address: use_mut_ref(|| props.address.to_string()),
+        count: use_mut_ref(|| 0),
     };
 
     {
-        let download = download.clone();
-        let wanted = wanted.clone();
+        let downloader = downloader.clone();
         use_effect_with((), move |()| {
-            if !wanted.borrow().is_empty() {
-                download(false);
+            if !downloader.address.borrow().is_empty() {
+                downloader.start(false);
             }
             move || {
-                wanted.take();
+                downloader.address.take();
                 call("cancel", &[], drop);
             }
         });
@@ -130,25 +143,25 @@ pub fn OpenAddress(props: &OpenAddressProps) -> Html {
 
     let oninput = {
         let address = address.setter();
-        let result = result.setter();
+        let downloader = downloader.clone();
         Callback::from(move |event: InputEvent| {
             let value = input_value(&event);
-            wanted.replace(value.clone());
+            downloader.address.replace(value.clone());
             address.set(value);
-            result.set(None);
+            downloader.attempt.set(None);
         })
     };
 
-    let message = result.as_ref().map_or_else(|| t!("web-remote-intro").into(), Attempt::message);
-    let is_asking = matches!(*result, Some(Attempt::NeedsConsent { .. }));
-    let has_failed = matches!(*result, Some(Attempt::Failed(_)));
-    let label = match &*result {
+    let message = attempt.as_ref().map_or_else(|| t!("web-remote-intro").into(), Attempt::message);
+    let is_asking = matches!(*attempt, Some(Attempt::NeedsConsent { .. }));
+    let has_failed = matches!(*attempt, Some(Attempt::Failed(_)));
+    let label = match &*attempt {
         Some(Attempt::NeedsConsent { host }) => t!("web-remote-allow", host),
         _ => t!("web-remote-open").into(),
     };
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        download(is_asking);
+        downloader.start(is_asking);
     });
 
     let site = here();
