@@ -126,6 +126,7 @@ scene:
         each with a generated name. The Deployment leaves the counting to a **ReplicaSet**, an object with a single job:
         whenever there are too few Pods, it creates one, and whenever there are too many, it deletes one.
       show: [all]
+      manifest: {lines: "2, 12"}
       point: deployment/default/web '3 '
       timeline:
       - {at: 1s, run: kubectl scale deployment web --replicas=3}

@@ -109,7 +109,7 @@ scene:
         A [**StatefulSet**]('kind:') also runs copies of a Pod, but it numbers them from zero: `db-0`, `db-1` and so
         on. Its manifest includes a [template for claims]('volumeClaimTemplates'). From that, each Pod gets a claim of
         its own, such as `data-db-0`.
-      manifest: {lines: "10, 12, 14, 28-30"}
+      manifest: {lines: "10, 28-30"}
     - text: The Pods start in order. [db-1](pod/default/db-1) is next, and gets [its own claim](persistentvolumeclaim/default/data-db-1).
       passage: >-
         You ask for three replicas. [db-1](pod/default/db-1) starts with
