@@ -64,7 +64,7 @@ test("a chapter runs its commands, opens its files, loads nothing else and keeps
 });
 
 test("images from another host load after one consent for the course", async () => {
-  const opened = await play({ fresh: true });
+  const opened = await play("", { fresh: true });
   const { page } = opened;
   const requests = [];
   await page.route("https://images.invalid/*", (route) => {
