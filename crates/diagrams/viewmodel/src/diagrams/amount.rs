@@ -3,6 +3,9 @@
 use api::quantity::{Format, Quantity};
 use i18n::t;
 
+const MIB: i64 = 1 << 20;
+const GIB: i64 = 1 << 30;
+
 /// Formats a quantity as a size, such as `8 GB`.
 pub fn size(quantity: &Quantity) -> String {
     let (unit, name) = unit_of(quantity);
@@ -22,11 +25,12 @@ pub fn part(bytes: u64, all: &Quantity) -> Option<String> {
     (tenths > 0.0).then(|| format!("{} {name}", tenths / 10.0))
 }
 
+/// Returns the size in bytes and the symbol of the unit that suits a quantity.
 fn unit_of(quantity: &Quantity) -> (f64, &'static str) {
     let value = quantity.value();
     match quantity.format() {
-        Format::BinarySI if value < 1 << 30 => (f64::from(1 << 20), "MiB"),
-        Format::BinarySI => (f64::from(1 << 30), "GiB"),
+        Format::BinarySI if value < GIB => (MIB as f64, "MiB"),
+        Format::BinarySI => (GIB as f64, "GiB"),
         _ if value < 1_000_000_000 => (1e6, "MB"),
         _ => (1e9, "GB"),
     }

@@ -95,15 +95,18 @@ impl Diagram for Application {
             self.filter = filter;
         }
         canvas.set_choices(choices(cx, self.filter.as_ref()));
+
         self.pods.update(cx.world);
         let filter = self.filter.as_deref();
         let includes = |namespace: &str| !is_system(namespace) || filter == Some(namespace);
         let workloads = workloads::all(cx.world, &self.pods, &includes);
         let references = self.references.of_all(cx.world, &workloads);
+
         let graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
         let pulses = graph.pulses(self.drawn.replace(cx.now));
         let main = filter.or_else(|| graph.main_namespace());
         let wiring = main.and_then(|namespace| graph.wiring(namespace, &references));
+
         let mut nodes = graph.finish();
         nodes.retain(|node| filter.is_none_or(|chosen| node.item.namespace == chosen));
 
@@ -111,15 +114,20 @@ impl Diagram for Application {
 
         let answer = summary(&nodes);
         let count = nodes.iter().filter(|node| node.card.role == Role::Workload).count();
+        // A large map has tiles, which show neither Pods nor calls.
         if needs_tiles(count, nodes.len()) {
-            nodes.iter_mut().for_each(Node::reduce_to_tile);
+            for node in &mut nodes {
+                node.reduce_to_tile();
+            }
         } else {
             for node in &mut nodes {
                 let Some(index) = node.workload else { continue };
                 node.add_pods(cx.world, &workloads[index]);
                 node.add_chips(cx.world, &workloads[index], &references[index]);
             }
-            pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
+            for pulse in pulses {
+                canvas.pulse(pulse);
+            }
         }
         canvas.replace(items(cx, nodes, wiring));
         answer
@@ -142,6 +150,7 @@ fn choices(cx: &DiagramContext<'_>, chosen: Option<&Str>) -> Vec<Choice> {
     let mut names: Vec<&Str> =
         cx.world.keys("Namespace").map(|key| &key.name).take(CHOICES_MAX).collect();
     names.extend(chosen.filter(|chosen| !names.contains(chosen)));
+
     base::sort::by_key(&mut names, |name| is_system(name));
     let all = Choice { key: String::new(), label: t!("map-all-namespaces").into() };
     let each =
@@ -168,6 +177,7 @@ fn summary(nodes: &[Node]) -> Answer {
 #[derive(Default)]
 struct Totals {
     workloads: u32,
+
     pods: u32,
     problems: u32,
     overflow: Overflow,
@@ -184,6 +194,7 @@ fn items(cx: &DiagramContext<'_>, mut nodes: Vec<Node>, mut wiring: Option<Wirin
         });
     }
 
+    // The totals are in the order of the cards, and `namespaces` has the index of each.
     let mut namespaces: BTreeMap<String, usize> = BTreeMap::new();
     let mut totals: Vec<Totals> = Vec::new();
     let mut items = Vec::new();
@@ -193,6 +204,7 @@ fn items(cx: &DiagramContext<'_>, mut nodes: Vec<Node>, mut wiring: Option<Wirin
         if is_first {
             totals.push(Totals::default());
         }
+
         let sums = &mut totals[slot];
         let failing = u32::from(node.card.is_failing());
         sums.workloads += u32::from(node.card.role == Role::Workload);

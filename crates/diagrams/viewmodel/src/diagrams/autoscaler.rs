@@ -21,10 +21,12 @@ use crate::verdicts;
 
 /// The time range of the chart.
 const CHART_RANGE: Duration = Duration::secs(600);
+const MICROS_PER_SECOND: u64 = 1_000_000;
 
 /// Builds the items and summary of the HPA diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
-    let (key, now) = (&cx.about.key, cx.now);
+    let key = &cx.about.key;
+    let now = cx.now;
     let subject = cx.world.object("HorizontalPodAutoscaler", key);
     let verdict = subject.and_then(|subject| verdict::Autoscaler::of(cx.world, subject, now));
     let (Some(hpa), Some(verdict)) = (cx.world.get::<HorizontalPodAutoscaler>(key), verdict) else {
@@ -32,24 +34,27 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     };
 
     let mut model = model(hpa, &verdict, now);
-    let (mut current, mut recommended) = (Vec::new(), Vec::new());
+    let mut current = Vec::new();
+    let mut recommended = Vec::new();
     for point in cx.world.memory.course_of(key) {
-        step(&mut current, point.at, point.replicas);
+        push_step(&mut current, point.at, point.replicas);
         if let Some(replicas) = point.recommended {
-            step(&mut recommended, point.at, replicas.max(model.min));
+            push_step(&mut recommended, point.at, replicas.max(model.min));
         }
     }
-    step(&mut current, now, model.current);
+    push_step(&mut current, now, model.current);
 
     let needed = recommended.last().map(|step| step.replicas);
     // The last time that more replicas were recommended delays the scale-down.
-    let highest = highest(&recommended, model.now, u64::from(model.window_secs) * 1_000_000);
+    let highest =
+        highest(&recommended, model.now, u64::from(model.window_secs) * MICROS_PER_SECOND);
     model.peak = highest.filter(|peak| needed.is_some_and(|needed| needed < peak.replicas));
     let answer = verdicts::autoscaler(&verdict);
 
     let workload = target::items(cx, hpa, &mut model.selector);
     let client = client::item(cx, hpa, &mut model);
     let head = head(hpa, key, model);
+
     let line = |id: &str, label: &str, series: Series| Item {
         parent: Some(head.key.clone()),
         model: Model::Series(series),
@@ -93,7 +98,8 @@ fn model(hpa: &HorizontalPodAutoscaler, verdict: &verdict::Autoscaler, now: Inst
 
     // The formula has the replicas that were measured, which may since have changed.
     if let Some(measured) = &verdict.utilization {
-        let (replicas, used) = (measured.replicas, measured.percent);
+        let replicas = measured.replicas;
+        let used = measured.percent;
         let exact = f64::from(replicas) * f64::from(used) / f64::from(target_percent);
         let pods = t!("shared-view-pods", count = replicas);
         model.formula = format!("{pods} × {used} ÷ {target_percent} = {exact:.1}");
@@ -113,13 +119,18 @@ fn adjustment(
     let has_reason =
         |suffix: &str| hpa.status.conditions.iter().any(|it| it.reason.ends_with(suffix));
 
-    match () {
-        () if calculated < desired && desired == model.min => Some(t!("hpa-view-raised-to-min")),
-        () if calculated > desired && desired == model.max => Some(t!("hpa-view-capped-at-max")),
-        () if has_reason("Stabilized") => Some(t!("hpa-view-stabilized")),
-        () if has_reason("Limit") => Some(t!("hpa-view-rate-limited")),
-        () if measured.needed != calculated => Some(t!("hpa-view-tolerated")),
-        () => None,
+    if calculated < desired && desired == model.min {
+        Some(t!("hpa-view-raised-to-min"))
+    } else if calculated > desired && desired == model.max {
+        Some(t!("hpa-view-capped-at-max"))
+    } else if has_reason("Stabilized") {
+        Some(t!("hpa-view-stabilized"))
+    } else if has_reason("Limit") {
+        Some(t!("hpa-view-rate-limited"))
+    } else if measured.needed != calculated {
+        Some(t!("hpa-view-tolerated"))
+    } else {
+        None
     }
 }
 
@@ -157,6 +168,7 @@ fn head(hpa: &HorizontalPodAutoscaler, key: &Key, model: Autoscaler) -> Item {
         fact(t!("hpa-view-adjustment"), model.adjustment.as_str()),
     ];
     facts.retain(|fact| !fact.value.is_empty());
+
     let gauges = vec![Gauge {
         name: model.resource.clone(),
         value: model.percent.unwrap_or(0).into(),
@@ -165,6 +177,7 @@ fn head(hpa: &HorizontalPodAutoscaler, key: &Key, model: Autoscaler) -> Item {
             .percent
             .map_or_else(|| t!("hpa-view-no-metrics").into(), |used| format!("{used}%")),
     }];
+
     let handles = limit_handles(key, &model);
     Item {
         facts,
@@ -176,7 +189,7 @@ fn head(hpa: &HorizontalPodAutoscaler, key: &Key, model: Autoscaler) -> Item {
 }
 
 /// Appends a step to a chart's line if the value changed.
-fn step(steps: &mut Vec<Step>, at: Instant, replicas: u32) {
+fn push_step(steps: &mut Vec<Step>, at: Instant, replicas: u32) {
     if steps.last().is_none_or(|last| last.replicas != replicas) {
         steps.push(Step { at: micros(at), replicas });
     }

@@ -42,22 +42,24 @@ pub fn truncate<T>(
     if all.len() <= most {
         return Overflow::default();
     }
+
     let hidden = (all.len() - most) as u32;
     let subject = if most == 0 { None } else { all.iter().position(has_subject) };
     let places = most - usize::from(subject.is_some());
 
-    let mut flags: Vec<bool> = all.iter().map(is_failing).collect();
-    if let Some(at) = subject {
-        flags[at] = false;
+    // The subject has its place already, so it doesn't count as failing.
+    let mut failing_flags: Vec<bool> = all.iter().map(is_failing).collect();
+    if let Some(index) = subject {
+        failing_flags[index] = false;
     }
-    let failing = flags.iter().filter(|flag| **flag).count();
+    let failing = failing_flags.iter().filter(|flag| **flag).count();
 
     let mut failing_left = places;
     let mut healthy_left = places.saturating_sub(failing);
-    let mut flags = flags.into_iter().enumerate();
+    let mut failing_flags = failing_flags.into_iter().enumerate();
     all.retain(|_| {
-        let left = match flags.next() {
-            Some((at, _)) if Some(at) == subject => return true,
+        let left = match failing_flags.next() {
+            Some((index, _)) if Some(index) == subject => return true,
             Some((_, true)) => &mut failing_left,
             _ => &mut healthy_left,
         };
@@ -107,7 +109,8 @@ pub fn keep_pods(world: &World, all: &mut Vec<&Pod>, most: usize, omitted: &mut 
 
 /// Creates the item that counts objects that aren't sent.
 pub fn overflow_item(key: &str, hidden: usize, failing: usize) -> Item {
-    let (hidden, failing) = (hidden as u32, failing as u32);
+    let hidden = hidden as u32;
+    let failing = failing as u32;
     let model = Model::Overflow(Overflow { hidden, failing, ..Overflow::default() });
     Item { model, ..plain(key, Kind::More, &t!("shared-view-more", count = hidden)) }
 }
@@ -124,8 +127,12 @@ pub fn dropped_item(parent: Option<&str>, dropped: Overflow, listing: Listing) -
 
 /// Returns the listing of a kind's objects that match a label selector.
 pub fn listing(kind: &str, namespace: &str, selector: &str) -> Listing {
-    let (kind, namespace, selector) = (kind.into(), namespace.into(), selector.into());
-    Listing { kind, namespace, selector, filter: String::new() }
+    Listing {
+        kind: kind.into(),
+        namespace: namespace.into(),
+        selector: selector.into(),
+        filter: String::new(),
+    }
 }
 
 /// Formats a label selector as `kubectl get -l` takes it.

@@ -46,6 +46,9 @@ pub const READS: &[&str] = &[
 const WAITING: &str = "lane/waiting";
 /// The maximum number of Pods drawn in total.
 const PODS_MAX: usize = 600;
+/// The bounds of each node's share of `PODS_MAX`. The upper one is the kubelet's default `maxPods`.
+const NODE_PODS_MIN: usize = 4;
+const NODE_PODS_MAX: usize = 110;
 /// The maximum number of nodes drawn.
 const NODES_MAX: usize = 100;
 /// The number of failed nodes that are drawn in addition to `NODES_MAX`.
@@ -70,7 +73,7 @@ pub struct Cluster {
     are_workloads_settled: bool,
     infra_changed: bool,
     /// Whether the initial scan of all objects is done.
-    begun: bool,
+    has_scanned: bool,
     /// Whether the initial nodes may still be registering.
     is_starting: bool,
     /// The nodes that are drawn with their Pods.
@@ -95,7 +98,7 @@ pub struct Cluster {
 struct NodePods {
     shown: BTreeSet<Key>,
     hidden: BTreeSet<Key>,
-    asked: Requests,
+    requests: Requests,
     /// The number of Pods, shown or hidden, that have a problem.
     problems: usize,
 }
@@ -117,10 +120,11 @@ struct Requests {
     memory: u64,
 }
 
+/// What a Pod was last counted as.
 #[derive(Clone)]
 struct PodRecord {
-    room: Str,
-    ask: Requests,
+    node: Str,
+    requests: Requests,
     status: Status,
 }
 
@@ -134,7 +138,7 @@ impl Default for Cluster {
             revealed_nodes: 0,
             are_workloads_settled: false,
             infra_changed: true,
-            begun: false,
+            has_scanned: false,
             is_starting: false,
             nodes: HashSet::default(),
             control_plane_nodes: BTreeSet::new(),
@@ -153,8 +157,12 @@ impl Diagram for Cluster {
     fn touched(&mut self, touched: &ChangedObject) {
         self.are_workloads_settled &= !READS.contains(&touched.kind);
         match touched.kind {
-            "Pod" => drop(self.dirty_pods.insert(touched.key.clone())),
-            "Node" => drop(self.dirty_nodes.insert(touched.key.name.clone())),
+            "Pod" => {
+                self.dirty_pods.insert(touched.key.clone());
+            }
+            "Node" => {
+                self.dirty_nodes.insert(touched.key.name.clone());
+            }
             "Service" | "EndpointSlice" => self.services_changed = true,
             _ => {}
         }
@@ -171,7 +179,8 @@ impl Diagram for Cluster {
     fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
         let world = cx.world;
         self.is_starting = cx.now < Instant::START + JOINING;
-        if !std::mem::replace(&mut self.begun, true) {
+        if !self.has_scanned {
+            self.has_scanned = true;
             self.dirty_pods = world.keys("Pod").cloned().collect();
             self.dirty_nodes = world.keys("Node").map(|key| key.name.clone()).collect();
             canvas.put(control_plane_item());
@@ -182,7 +191,9 @@ impl Diagram for Cluster {
         }
 
         if std::mem::take(&mut self.infra_changed) {
-            world.infra.parts.iter().for_each(|part| canvas.put(component_item(part)));
+            for part in &world.infra.parts {
+                canvas.put(component_item(part));
+            }
             self.services_changed = true;
             self.dirty_nodes.extend(self.nodes.iter().chain(&self.control_plane_nodes).cloned());
             // `machines` lists only nodes with a fault.
@@ -205,16 +216,16 @@ impl Diagram for Cluster {
             self.reveal_subject(cx, canvas);
         }
 
-        let mut by_node = BTreeSet::from([Str::new()]);
+        let mut changed_nodes = BTreeSet::from([Str::new()]);
         for key in std::mem::take(&mut self.dirty_pods) {
-            self.update_pod(cx, &key, &mut by_node, canvas);
+            self.update_pod(cx, &key, &mut changed_nodes, canvas);
         }
-        for name in &by_node {
+        for name in &changed_nodes {
             self.settle(world, name, canvas);
         }
 
         // A node's gauges depend on its Pods' requests.
-        self.dirty_nodes.extend(by_node.into_iter().filter(|name| !name.is_empty()));
+        self.dirty_nodes.extend(changed_nodes.into_iter().filter(|name| !name.is_empty()));
         for name in std::mem::take(&mut self.dirty_nodes) {
             self.update_node(cx, &name, canvas);
         }
@@ -282,7 +293,8 @@ impl Cluster {
 
         // The initial nodes register in any order, so each takes the slot of its number.
         let number = name.strip_prefix("node-").and_then(|number| number.parse::<usize>().ok());
-        let place = number.filter(|_| self.is_starting).and_then(|number| number.checked_sub(1));
+        let place =
+            if self.is_starting { number.and_then(|number| number.checked_sub(1)) } else { None };
         if !self.nodes.contains(name) {
             // Draw failed nodes beyond the limit, so that users can find and repair them.
             let more = if is_down(&state) { TROUBLED_MAX + self.revealed_nodes } else { 0 };
@@ -294,17 +306,19 @@ impl Cluster {
             self.nodes_hidden.remove(name);
             self.nodes.insert(name.clone());
         }
+
         let joined = Edge {
             to: component_key("kube-apiserver", ""),
             word: String::new(),
             live: machine.joined,
         };
-        let asked = self.by_node.get(name).map(|room| room.asked).unwrap_or_default();
-        let gauges = gauges(node, asked);
+        let requests = self.by_node.get(name).map(|pods| pods.requests).unwrap_or_default();
+        let gauges = gauges(node, requests);
         let [cpu_percent, memory_percent] = gauges
             .each_ref()
             .map(|gauge| gauge.value.saturating_mul(100).div_ceil(gauge.max.max(1)).min(100) as u8);
         let is_cordoned = node.spec.unschedulable;
+
         let mut item = Item {
             model: Model::ClusterNode(ClusterNode { cpu_percent, memory_percent, is_cordoned }),
             handles: vec![handles::cordon(node)],
@@ -354,70 +368,77 @@ impl Cluster {
         &mut self,
         cx: &DiagramContext<'_>,
         key: &Key,
-        by_node: &mut BTreeSet<Str>,
+        changed_nodes: &mut BTreeSet<Str>,
         canvas: &mut Canvas,
     ) {
         let pod = cx.world.get::<Pod>(key);
         self.count_component_pod(key, pod.filter(|pod| is_component_pod(pod)));
 
         let pod = pod.filter(|pod| !is_component_pod(pod));
-        let now = pod.map(known);
-        let was = match &now {
-            Some(now) => self.known.insert(key.clone(), now.clone()),
+        let new = pod.map(record_of);
+        let old = match &new {
+            Some(new) => self.known.insert(key.clone(), new.clone()),
             None => self.known.remove(key),
         };
-        self.counts.change(was.as_ref().map(|it| &it.status), now.as_ref().map(|it| &it.status));
-        if let Some(was) = was {
-            let room = self.by_node.entry(was.room.clone()).or_default();
-            room.asked.cpu = room.asked.cpu.saturating_sub(was.ask.cpu);
-            room.asked.memory = room.asked.memory.saturating_sub(was.ask.memory);
-            room.problems -= usize::from(has_problem(was.status.0.icon()));
-            if now.as_ref().is_none_or(|now| now.room != was.room) {
-                room.hidden.remove(key);
-                self.shown -= usize::from(room.shown.remove(key));
-                by_node.insert(was.room);
+        self.counts.change(old.as_ref().map(|it| &it.status), new.as_ref().map(|it| &it.status));
+
+        // Take the old record out of its node's totals. The Pod keeps its place if it stays there.
+        if let Some(old) = old {
+            let pods = self.by_node.entry(old.node.clone()).or_default();
+            pods.requests.cpu = pods.requests.cpu.saturating_sub(old.requests.cpu);
+            pods.requests.memory = pods.requests.memory.saturating_sub(old.requests.memory);
+            pods.problems -= usize::from(has_problem(old.status.state.icon()));
+            if new.as_ref().is_none_or(|new| new.node != old.node) {
+                pods.hidden.remove(key);
+                self.shown -= usize::from(pods.shown.remove(key));
+                changed_nodes.insert(old.node);
             }
         }
-        let (Some(pod), Some(now)) = (pod, now) else { return canvas.remove(&pod_key(key)) };
-        if self.by_node.entry(now.room.clone()).or_default().is_empty() {
-            self.update_node(cx, &now.room, canvas);
+        let (Some(pod), Some(new)) = (pod, new) else { return canvas.remove(&pod_key(key)) };
+
+        // Its first Pod moves a control plane node into the row of nodes.
+        if self.by_node.entry(new.node.clone()).or_default().is_empty() {
+            self.update_node(cx, &new.node, canvas);
         }
-        let limit = self.limit(&now.room);
-        let room = self.by_node.entry(now.room.clone()).or_default();
+
+        // On a full node, a failing Pod takes the place of a ready one.
+        let limit = self.limit(&new.node);
+        let pods = self.by_node.entry(new.node.clone()).or_default();
         let is_exempt = limit > 0 && is_subject(cx.world, pod);
-        let is_full = !is_exempt && (room.shown.len() >= limit || self.shown >= PODS_MAX);
+        let is_full = !is_exempt && (pods.shown.len() >= limit || self.shown >= PODS_MAX);
         let mut replaced = None;
-        if is_full && is_failing(now.status.0.icon()) && !room.shown.contains(key) {
+        if is_full && is_failing(new.status.state.icon()) && !pods.shown.contains(key) {
             let is_ready = |key: &&Key| {
-                self.known.get(*key).is_some_and(|pod| pod.status.0 == PodState::Ready)
+                self.known.get(*key).is_some_and(|pod| pod.status.state == PodState::Ready)
                     && !cx.world.is_subject(&pod_key(key))
             };
-            replaced = room.shown.iter().find(is_ready).cloned();
+            replaced = pods.shown.iter().find(is_ready).cloned();
         }
         if let Some(ready) = &replaced {
             canvas.remove(&pod_key(ready));
-            room.shown.remove(ready);
-            room.hidden.insert(ready.clone());
+            pods.shown.remove(ready);
+            pods.hidden.insert(ready.clone());
             self.shown -= 1;
         }
-        room.problems += usize::from(has_problem(now.status.0.icon()));
-        room.asked.cpu += now.ask.cpu;
-        room.asked.memory += now.ask.memory;
-        if !room.shown.contains(key) {
-            by_node.insert(now.room.clone());
+
+        pods.problems += usize::from(has_problem(new.status.state.icon()));
+        pods.requests.cpu += new.requests.cpu;
+        pods.requests.memory += new.requests.memory;
+        if !pods.shown.contains(key) {
+            changed_nodes.insert(new.node.clone());
             if is_full && replaced.is_none() {
-                room.hidden.insert(key.clone());
+                pods.hidden.insert(key.clone());
                 return canvas.remove(&pod_key(key));
             }
-            room.hidden.remove(key);
-            room.shown.insert(key.clone());
+            pods.hidden.remove(key);
+            pods.shown.insert(key.clone());
             self.shown += 1;
         }
-        canvas.put(pod_item(pod, &now.room, now.ask));
+        canvas.put(pod_item(pod, &new.node, new.requests));
     }
 
-    /// Draws the Services and their load balancers: broken Services first, system Services last, and
-    /// a count of the rest.
+    /// Draws the Services and their load balancers: broken Services first, system Services last,
+    /// and a count of the rest.
     fn update_services(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) {
         let services = cx.world.all::<Service>();
         let services: Vec<_> = services
@@ -429,21 +450,18 @@ impl Cluster {
             .iter()
             .any(|(.., problem)| matches!(problem, Some(ServiceFault::ClosedPort(_))));
 
-        let rank = |key: &Key, problem: &Option<ServiceFault>| match problem {
-            Some(_) => 0,
-            None if is_system_service(key) => 2,
-            None => 1,
-        };
-        let order = (0..3).flat_map(|wanted| {
-            services.iter().filter(move |(key, _, problem)| rank(key, problem) == wanted)
+        let mut shown: Vec<_> = services.iter().collect();
+        base::sort::by_key(&mut shown, |(key, _, problem)| {
+            let is_healthy = problem.is_none();
+            (is_healthy, is_healthy && is_system_service(key))
         });
-        let mut shown: Vec<&(&Key, &Service, Option<ServiceFault>)> = order.collect();
         let dropped = truncate(
             &mut shown,
             SERVICES_MAX,
             |(_, service, _)| is_subject(cx.world, *service),
             |(.., problem)| problem.is_some(),
         );
+
         let mut shown: Vec<Item> = shown
             .into_iter()
             .map(|(key, service, problem)| service_item(cx.world, key, service, *problem))
@@ -454,7 +472,8 @@ impl Cluster {
         shown.extend(balancers);
 
         if dropped.hidden > 0 {
-            let (hidden, failing) = (dropped.hidden as usize, dropped.failing as usize);
+            let hidden = dropped.hidden as usize;
+            let failing = dropped.failing as usize;
             shown.push(overflow_item("omitted/services", hidden, failing));
         }
 
@@ -464,8 +483,12 @@ impl Cluster {
             .filter(|key| !shown.iter().any(|item| item.key == **key))
             .cloned()
             .collect();
-        gone.iter().for_each(|key| canvas.remove(key));
-        shown.into_iter().for_each(|item| canvas.put(item));
+        for key in gone.iter() {
+            canvas.remove(key);
+        }
+        for item in shown {
+            canvas.put(item);
+        }
     }
 
     /// Counts the nodes that aren't drawn, and the Pods that are on no drawn node.
@@ -476,19 +499,18 @@ impl Cluster {
                 has_problem(node_state(node, world.infra.machine(name).powered).mark)
             })
         };
-        let nodes =
-            (self.nodes_hidden.len(), self.nodes_hidden.iter().filter(is_hidden_down).count());
-        let rooms =
-            self.by_node.iter().filter(|(name, _)| !name.is_empty() && !self.nodes.contains(*name));
-        let pods = rooms.fold((0, 0), |(all, failing), (_, room)| {
-            (all + room.shown.len() + room.hidden.len(), failing + room.problems)
-        });
-        for (key, (hidden, failing)) in [("omitted/nodes", nodes), ("omitted/pods", pods)] {
-            match hidden {
-                0 => canvas.remove(key),
-                _ => canvas.put(overflow_item(key, hidden, failing)),
+        let nodes_down = self.nodes_hidden.iter().filter(is_hidden_down).count();
+        put_overflow(canvas, "omitted/nodes", self.nodes_hidden.len(), nodes_down);
+
+        let mut hidden = 0;
+        let mut failing = 0;
+        for (name, pods) in &self.by_node {
+            if !name.is_empty() && !self.nodes.contains(name) {
+                hidden += pods.shown.len() + pods.hidden.len();
+                failing += pods.problems;
             }
         }
+        put_overflow(canvas, "omitted/pods", hidden, failing);
     }
 
     /// Counts a Pod that is drawn as a component, so that the counts match `kubectl get pods -A`.
@@ -564,14 +586,14 @@ impl Cluster {
     }
 
     /// Returns the maximum number of Pods drawn for a node.
-    fn limit(&self, room: &Str) -> usize {
-        if room.is_empty() {
+    fn limit(&self, node: &Str) -> usize {
+        if node.is_empty() {
             return WAITING_MAX;
         }
-        if !self.nodes.contains(room) {
+        if !self.nodes.contains(node) {
             return 0;
         }
-        (PODS_MAX / self.nodes.len().max(1)).clamp(4, 110)
+        (PODS_MAX / self.nodes.len().max(1)).clamp(NODE_PODS_MIN, NODE_PODS_MAX)
     }
 
     /// Fills a node's free slots with hidden Pods, and updates the count of those still hidden.
@@ -581,7 +603,7 @@ impl Cluster {
         while group.shown.len() < limit && self.shown < PODS_MAX {
             let Some(key) = group.hidden.pop_first() else { break };
             if let (Some(pod), Some(known)) = (world.get::<Pod>(&key), self.known.get(&key)) {
-                canvas.put(pod_item(pod, name, known.ask));
+                canvas.put(pod_item(pod, name, known.requests));
                 group.shown.insert(key);
                 self.shown += 1;
             }
@@ -589,8 +611,9 @@ impl Cluster {
 
         let shown = group.shown.len();
         let hidden = group.hidden.len();
-        let is_troubled =
-            |key: &&Key| self.known.get(*key).is_some_and(|pod| has_problem(pod.status.0.icon()));
+        let is_troubled = |key: &&Key| {
+            self.known.get(*key).is_some_and(|pod| has_problem(pod.status.state.icon()))
+        };
         let failing = group.problems - group.shown.iter().filter(is_troubled).count();
         if shown + hidden == 0 && !name.is_empty() {
             self.by_node.remove(name);
@@ -626,6 +649,15 @@ impl Cluster {
     }
 }
 
+/// Draws the count of hidden objects, or removes it if there are none.
+fn put_overflow(canvas: &mut Canvas, key: &str, hidden: usize, failing: usize) {
+    if hidden == 0 {
+        canvas.remove(key);
+    } else {
+        canvas.put(overflow_item(key, hidden, failing));
+    }
+}
+
 /// Returns whether a node is a control plane node.
 pub fn is_control_plane_node(node: &Node) -> bool {
     node.metadata.labels.contains_key("node-role.kubernetes.io/control-plane")
@@ -643,16 +675,15 @@ fn pod_key(key: &Key) -> String {
     format!("pod/{}/{}", key.namespace, key.name)
 }
 
-fn known(pod: &Pod) -> PodRecord {
-    let (requests, _) = api::quota::pod_totals(&pod.spec);
-    let of = |name: &str| requests.get(name);
-    let ask = Requests {
-        cpu: of("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64),
-        memory: of("memory").map_or(0, |quantity| quantity.value().max(0) as u64),
+fn record_of(pod: &Pod) -> PodRecord {
+    let (totals, _) = api::quota::pod_totals(&pod.spec);
+    let requests = Requests {
+        cpu: totals.get("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64),
+        memory: totals.get("memory").map_or(0, |quantity| quantity.value().max(0) as u64),
     };
-    PodRecord { room: pod.spec.node_name.clone(), ask, status: status_of(pod) }
+    PodRecord { node: pod.spec.node_name.clone(), requests, status: status_of(pod) }
 }
 
 fn status_of(pod: &Pod) -> Status {
-    (PodState::of(pod), pod_state(pod).word)
+    Status { state: PodState::of(pod), word: pod_state(pod).word }
 }

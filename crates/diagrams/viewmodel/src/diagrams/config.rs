@@ -1,4 +1,5 @@
-//! The ConfigMap and Secret diagrams: the object's keys, and the values that a Pod's containers have.
+//! The ConfigMap and Secret diagrams: the object's keys, and the values that a Pod's containers
+//! have.
 //!
 //! Environment variables and `subPath` mounts keep the value from when the container started. The
 //! kubelet updates other mounted files.
@@ -55,8 +56,10 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     model.omitted_references = model.omitted_keys.clone();
 
     let mut items = Vec::new();
-    if let Some(at) = (0..users.len()).rev().max_by_key(|at| interest(&users[*at], cx.now)) {
-        items = featured_items(&source, &users.remove(at), &mut model);
+    // Of the most interesting Pods, the first is opened.
+    if let Some(index) = (0..users.len()).rev().max_by_key(|index| interest(&users[*index], cx.now))
+    {
+        items = featured_items(&source, &users.remove(index), &mut model);
     }
 
     let head = source.item();

@@ -23,10 +23,12 @@ pub fn status_of<'a>(pod: &'a Pod, container: &Container) -> Option<&'a Containe
 /// Returns a container's role in its Pod.
 pub fn role_of(pod: &Pod, container: &Container) -> ContainerRole {
     let is_init = pod.spec.init_containers.iter().any(|init| init.name == container.name);
-    match (is_init, container.is_sidecar()) {
-        (false, _) => ContainerRole::Application,
-        (true, true) => ContainerRole::Sidecar,
-        (true, false) => ContainerRole::Init,
+    if !is_init {
+        ContainerRole::Application
+    } else if container.is_sidecar() {
+        ContainerRole::Sidecar
+    } else {
+        ContainerRole::Init
     }
 }
 
@@ -66,8 +68,8 @@ pub fn is_unready(status: &ContainerStatus, role: ContainerRole) -> bool {
 }
 
 fn container_state(status: &ContainerStatus, role: ContainerRole) -> State {
-    let now = &status.state;
-    match (&now.running, &now.terminated, &now.waiting) {
+    let current = &status.state;
+    match (&current.running, &current.terminated, &current.waiting) {
         (Some(_), ..) if !is_unready(status, role) => {
             state(StatusIcon::Ready, t!("pod-view-running"))
         }

@@ -21,6 +21,9 @@ use wording::{clock, countdown, describe_schedule, format_duration, time_label};
 /// The maximum number of Jobs shown, and of completions per Job.
 const JOBS_MAX: usize = 24;
 const COMPLETIONS_MAX: usize = 24;
+/// Kubernetes' defaults for the number of finished Jobs that a CronJob keeps.
+const SUCCESSFUL_HISTORY_DEFAULT: i32 = 3;
+const FAILED_HISTORY_DEFAULT: i32 = 1;
 
 /// Builds the items and summary of the CronJob diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
@@ -38,7 +41,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut items = vec![head];
 
     let has_subject = |run: &&Run| {
-        let (job, key) = (run.job.subject.resource(), Key::of(run.job.subject.meta()));
+        let job = run.job.subject.resource();
+        let key = Key::of(run.job.subject.meta());
         let mut pods = cx.world.owned::<Job, api::core::v1::Pod>(&key);
         is_subject(cx.world, job) || pods.any(|(_, pod)| is_subject(cx.world, pod))
     };
@@ -57,10 +61,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
 fn head(cx: &DiagramContext<'_>, cron: &CronJob, next: Option<Instant>) -> Item {
     let spec = &cron.spec;
-    let description = describe_schedule(&spec.schedule, spec.time_zone.as_deref());
+    // A schedule that never fires isn't described.
+    let description = if next.is_some() {
+        describe_schedule(&spec.schedule, spec.time_zone.as_deref())
+    } else {
+        None
+    };
     let model = model::CronJob {
         schedule: spec.schedule.to_string(),
-        description: description.filter(|_| next.is_some()).unwrap_or_default(),
+        description: description.unwrap_or_default(),
         is_suspended: spec.suspend == Some(true),
         countdown: next.map(|next| countdown(next.since(cx.now))).unwrap_or_default(),
         created: cron.metadata.creation_timestamp.map_or(0, |at| micros(at.instant())),
@@ -69,8 +78,8 @@ fn head(cx: &DiagramContext<'_>, cron: &CronJob, next: Option<Instant>) -> Item 
 
     let history = t!(
         "cronjob-view-history",
-        succeeded = spec.successful_jobs_history_limit.unwrap_or(3),
-        failed = spec.failed_jobs_history_limit.unwrap_or(1)
+        succeeded = spec.successful_jobs_history_limit.unwrap_or(SUCCESSFUL_HISTORY_DEFAULT),
+        failed = spec.failed_jobs_history_limit.unwrap_or(FAILED_HISTORY_DEFAULT)
     );
     let mut facts = vec![
         fact("schedule", spec.schedule.as_str()),

@@ -49,7 +49,7 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     base::sort::by(&mut nodes, |a, b| counted(&a.key.name, &b.key.name));
 
     let is_ready =
-        |at: &&Row<'_>| at.exclusion.is_none() && matches!(at.pod, Some((_, StatusIcon::Ready)));
+        |row: &&Row<'_>| row.exclusion.is_none() && matches!(row.pod, Some((_, StatusIcon::Ready)));
     let model = model::DaemonSet {
         ready: nodes.iter().filter(is_ready).count() as u32,
         eligible: verdict.replicas.desired,
@@ -66,22 +66,20 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         ..of_object(set, key)
     };
 
-    let background = match nodes.len() <= BACKGROUND_NODES_MAX {
-        true => other_pods(cx, set),
-        false => BTreeMap::new(),
+    let background =
+        if nodes.len() <= BACKGROUND_NODES_MAX { other_pods(cx, set) } else { BTreeMap::new() };
+    let has_subject = |row: &Row<'_>| {
+        is_subject(cx.world, row.node) || row.pod.is_some_and(|(pod, _)| is_subject(cx.world, pod))
     };
-    let has_subject = |at: &Row<'_>| {
-        is_subject(cx.world, at.node) || at.pod.is_some_and(|(pod, _)| is_subject(cx.world, pod))
-    };
-    let dropped = truncate(&mut nodes, NODES_MAX, has_subject, |at| {
-        has_problem(at.state.mark) || at.pod.is_some_and(|(_, mark)| has_problem(mark))
+    let dropped = truncate(&mut nodes, NODES_MAX, has_subject, |row| {
+        has_problem(row.state.mark) || row.pod.is_some_and(|(_, mark)| has_problem(mark))
     });
 
     let mut items = vec![head.clone()];
-    for at in &nodes {
-        let others = background.get(&at.key.name).map_or(&[][..], Vec::as_slice);
-        let node = at.node_item(set, others.len());
-        let pods = at.pod_items(cx, set, &head.key, others);
+    for row in &nodes {
+        let others = background.get(&row.key.name).map_or(&[][..], Vec::as_slice);
+        let node = row.node_item(set, others.len());
+        let pods = row.pod_items(cx, set, &head.key, others);
 
         let parent = Some(node.key.clone());
         items.push(node);
@@ -146,8 +144,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Returns the items for the daemon Pod, or for the one that was just deleted, and for the first
-    /// of the `others`. `set_key` is the DaemonSet's item key.
+    /// Returns the items for the daemon Pod, or for the one that was just deleted, and for the
+    /// first of the `others`. `set_key` is the DaemonSet's item key.
     fn pod_items(
         &self,
         cx: &DiagramContext<'_>,
@@ -180,7 +178,8 @@ fn answer(verdict: &Workload, nodes: &[Row<'_>], counts: &model::DaemonSet) -> A
     let answer = verdicts::workload(verdict);
     match verdict.state {
         TooFewPods | NotReady | NotReported => {
-            let (ready, total) = (counts.ready, counts.eligible);
+            let ready = counts.ready;
+            let total = counts.eligible;
             Answer { text: t!("summary-daemonset-progress", name, ready, total), ..answer }
         }
         Complete => coverage(name, nodes, counts.eligible),
@@ -201,12 +200,12 @@ fn answer(verdict: &Workload, nodes: &[Row<'_>], counts: &model::DaemonSet) -> A
 fn coverage(name: &str, nodes: &[Row<'_>], total: u32) -> Answer {
     // A taint is usually intended, so removing it is never suggested.
     let is_tainted =
-        |at: &&Row<'_>| at.pod.is_none() && matches!(at.exclusion, Some(Exclusion::Taint(_)));
-    if let Some(at) = nodes.iter().find(is_tainted) {
-        return says(t!("summary-daemonset-tainted", name, node = at.key.name));
+        |row: &&Row<'_>| row.pod.is_none() && matches!(row.exclusion, Some(Exclusion::Taint(_)));
+    if let Some(row) = nodes.iter().find(is_tainted) {
+        return says(t!("summary-daemonset-tainted", name, node = row.key.name));
     }
 
-    let mut exclusions = nodes.iter().filter_map(|at| at.exclusion.as_ref()).peekable();
+    let mut exclusions = nodes.iter().filter_map(|row| row.exclusion.as_ref()).peekable();
     if exclusions.peek().is_none() {
         marked(StatusIcon::Ready, t!("summary-daemonset-all-nodes", name, total))
     } else if exclusions.all(|exclusion| *exclusion == Exclusion::ControlPlaneTaint) {

@@ -27,7 +27,7 @@ use crate::world::{ChangedObject, World};
 use census::PodStats;
 
 /// Up to this many nodes are drawn as items instead of a grid.
-const FEW: usize = 24;
+const LISTED_NODES_MAX: usize = 24;
 /// The maximum number of nodes listed beside the grid.
 const DOWN_MAX: usize = 16;
 /// The maximum number of Pods sent for all listed nodes together.
@@ -35,11 +35,13 @@ const PODS_MAX: usize = 1_200;
 
 /// The state of the All nodes diagram.
 #[derive(Default)]
-pub struct AllNodes(PodStats);
+pub struct AllNodes {
+    stats: PodStats,
+}
 
 impl Diagram for AllNodes {
     fn touched(&mut self, touched: &ChangedObject) {
-        self.0.touched(touched);
+        self.stats.touched(touched);
     }
 
     fn covers(&self, _: &Subject, extent: Extent<'_>) -> bool {
@@ -47,16 +49,17 @@ impl Diagram for AllNodes {
     }
 
     fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
-        self.0.count(cx.world);
-        let few =
-            cx.grid_options == GridOptions::default() && cx.world.keys("Node").nth(FEW).is_none();
-        let grid = cells::grid(cx, &self.0);
+        self.stats.count(cx.world);
+        let lists_all = cx.grid_options == GridOptions::default()
+            && cx.world.keys("Node").nth(LISTED_NODES_MAX).is_none();
+        let grid = cells::grid(cx, &self.stats);
         let nodes = count_nodes(cx.world);
-        let summary = summary(&nodes, cx.grid_options.group, &self.0.counts);
+        let summary = summary(&nodes, cx.grid_options.group, &self.stats.counts);
+
         let mut items = Vec::from_iter(count_item(nodes));
-        items.extend(self.listed_nodes(cx, few));
+        items.extend(self.listed_nodes(cx, lists_all));
         canvas.replace(items);
-        canvas.cells((!few).then_some(grid));
+        canvas.cells((!lists_all).then_some(grid));
         summary
     }
 }
@@ -73,8 +76,9 @@ impl AllNodes {
         let selected_node =
             cx.wanted.filter(|subject| subject.kind == "Node").map(|subject| &subject.key.name);
         let wanted_node =
-            selected_node.or(pod.map(|pod| &pod.spec.node_name)).filter(|_| !lists_all);
+            if lists_all { None } else { selected_node.or(pod.map(|pod| &pod.spec.node_name)) };
 
+        // The selected node comes first, and then those that are down.
         let is_other = |key: &Key| wanted_node != Some(&key.name);
         let is_listed =
             |&(key, node): &(&Key, _)| lists_all || !is_other(key) || is_down(&state(key, node));
@@ -91,7 +95,7 @@ impl AllNodes {
         for (rank, (key, node)) in (0..).zip(nodes) {
             let mut item = Item { state: state(key, node), rank, ..of_object(node, key) };
             item.handles.push(handles::cordon(node));
-            let load = self.0.load(&key.name);
+            let load = self.stats.load(&key.name);
             if is_down(&item.state) {
                 item.state.note = downtime(node, cx.now).unwrap_or(item.state.note);
                 Timers::of(cx, node, &mut load.pods.iter()).add_to(&mut item, cx.now);
@@ -142,7 +146,7 @@ fn count_item(count: NodeCount) -> Option<Item> {
 fn pod_item(pod: &Pod, parent: &str) -> Item {
     let mut item = placed_pod(pod, parent);
     let is_static = pod.metadata.owner_references.iter().any(|owner| owner.kind == "Node");
-    if let Some(start) = item.name.strip_suffix(pod.spec.node_name.as_str()).filter(|_| is_static) {
+    if is_static && let Some(start) = item.name.strip_suffix(pod.spec.node_name.as_str()) {
         item.label = format!("{start}…");
     }
     item
@@ -161,8 +165,7 @@ fn summary(nodes: &NodeCount, group: Grouping, pods: &PodCounts) -> Answer {
 /// Formats how long a node has been NotReady, counted from when the control plane noticed.
 fn downtime(node: &Node, now: Instant) -> Option<String> {
     let ready = node.ready_condition().filter(|ready| ready.status != "True");
-    Some(match now.since(ready?.last_transition_time?.instant()).as_secs_f64() as u64 / 60 {
-        0 => "NotReady".into(),
-        minutes => t!("grid-not-ready-for", minutes),
-    })
+    let since = ready?.last_transition_time?.instant();
+    let minutes = now.since(since).as_secs_f64() as u64 / 60;
+    Some(if minutes == 0 { "NotReady".into() } else { t!("grid-not-ready-for", minutes) })
 }

@@ -36,33 +36,38 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     else {
         return DiagramContent::default();
     };
+
     let mut sets: Vec<(&Key, &ReplicaSet)> = cx.world.owned::<Deployment, _>(key).collect();
     base::sort::by_key(&mut sets, |(key, set)| (std::cmp::Reverse(revision(set)), (*key).clone()));
+
     let head = head(cx, deployment, &verdict);
     let parent = head.key.clone();
     let mut items = vec![head];
     let mut dropped = Overflow::default();
-    for (i, (key, set)) in sets.iter().enumerate() {
+
+    for (index, (key, set)) in sets.iter().enumerate() {
         let Some(Workload { replicas, pods, .. }) = cx.workload("ReplicaSet", key) else {
             continue;
         };
         let is_empty = replicas.desired == 0 && pods.existing() == 0;
-        if is_empty && i >= SETS_MAX && !is_subject(cx.world, *set) {
+        if is_empty && index >= SETS_MAX && !is_subject(cx.world, *set) {
             dropped.hidden += 1;
             continue;
         }
-        let previous = sets.get(i + 1).map(|(_, set)| *set);
+
+        let previous = sets.get(index + 1).map(|(_, set)| *set);
         let version = versions::label(set, &sets);
         let mut item =
             Item { parent: Some(parent.clone()), ..set_item(set, replicas, previous, version) };
-        if i > 0 {
-            item.handles.push(handles::roll_back(deployment, &cx.about.key, item.rank, i == 1));
+        if index > 0 {
+            item.handles.push(handles::roll_back(deployment, &cx.about.key, item.rank, index == 1));
         }
 
         let pods = pod_items(cx, (key, set), &item.key);
         items.push(item);
         items.extend(pods);
     }
+
     let all =
         listing("ReplicaSet", &key.namespace, &selector_text(Some(&deployment.spec.selector)));
     items.extend(dropped_item(Some(&parent), dropped, all));
@@ -83,7 +88,8 @@ pub(super) fn mention_pause(deployment: &Deployment, mut answer: Answer) -> Answ
 }
 
 fn head(cx: &DiagramContext<'_>, deployment: &Deployment, verdict: &Workload) -> Item {
-    let (key, spec) = (&cx.about.key, &deployment.spec);
+    let key = &cx.about.key;
+    let spec = &deployment.spec;
     let Replicas { desired, ready, up_to_date_ready, .. } = verdict.replicas;
     let (min_available, max_pods) = rollout_limits(deployment);
     let facts = vec![
@@ -143,8 +149,10 @@ fn rollout_limits(deployment: &Deployment) -> (i64, i64) {
     let scaled = |part: &Option<api::int_or_string::IntOrString>, up: bool| {
         part.as_ref().and_then(|part| part.scaled(wanted, up).ok()).unwrap_or(0)
     };
-    let (surge, mut unavailable) =
-        (scaled(&rolling.max_surge, true), scaled(&rolling.max_unavailable, false));
+    let surge = scaled(&rolling.max_surge, true);
+    let mut unavailable = scaled(&rolling.max_unavailable, false);
+
+    // With both at zero, a rollout could make no progress.
     if surge == 0 && unavailable == 0 {
         unavailable = 1;
     }
@@ -168,7 +176,8 @@ fn answer(
 
     let mut answer = verdicts::workload(verdict);
     if verdict.state == WorkloadState::Complete && live.all(has_images) {
-        let (desired, image) = (verdict.replicas.desired, images(template));
+        let desired = verdict.replicas.desired;
+        let image = images(template);
         answer.text = t!("summary-deployment-complete", desired, image);
     }
     if sets.is_empty() { mention_pause(deployment, answer) } else { answer }
@@ -189,14 +198,15 @@ fn images(template: &PodTemplateSpec) -> String {
         .spec
         .containers
         .iter()
-        .filter_map(|c| c.image.as_str().rsplit('/').next())
+        .filter_map(|container| container.image.as_str().rsplit('/').next())
         .collect();
     images.join(", ")
 }
 
 /// Names the fields other than images in which two templates differ.
 fn changed_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> String {
-    let (before, after) = (&old.spec.containers, &new.spec.containers);
+    let before = &old.spec.containers;
+    let after = &new.spec.containers;
     let differs = |same: fn(&Container, &Container) -> bool| {
         before.iter().zip(after).any(|(old, new)| !same(old, new))
     };
@@ -234,6 +244,7 @@ fn set_item(
         }
         _ => state(StatusIcon::NotReady, t!("shared-view-ratio", count = ready, total = wanted)),
     };
+
     let model = Revision {
         first_revision: versions::first_revision(set),
         version,

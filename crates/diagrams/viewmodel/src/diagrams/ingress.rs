@@ -59,7 +59,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         calls.push(probe::call(to, HttpRequest { tls: is_tls(&request.host), ..request }));
     }
     let mut traces = cx.facts.tries(&calls, true);
-    let (other, http) = (traces.pop(), traces.pop());
+    let unmatched = traces.pop();
+    let http = traces.pop();
 
     // A controller can serve an Ingress without publishing an address.
     let applied = probes.iter().find(|probe| probe.is_applied()).and_then(Probe::trace);
@@ -79,9 +80,9 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         describe_controller(&mut head, controller, &certificates, trace);
     }
 
-    let is_failing = |i: &usize| wording::fails_at(&probes[*i].verdict().state).is_some();
-    let has_subject = |i: &usize| {
-        let rule = &path_rules[*i];
+    let is_failing = |index: &usize| wording::fails_at(&probes[*index].verdict().state).is_some();
+    let has_subject = |index: &usize| {
+        let rule = &path_rules[*index];
         rule.service
             .as_ref()
             .is_some_and(|name| cx.world.is_subject(&format!("service/{}/{name}", rule.namespace)))
@@ -93,15 +94,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     let mut items = Vec::from_iter(controller);
     let mut pulses = Vec::new();
-    for &i in &shown {
+    for &index in &shown {
         let row = Row {
             head: &head.key,
-            rule: &path_rules[i],
-            probe: &probes[i],
+            rule: &path_rules[index],
+            probe: &probes[index],
             controller: model.controller.as_deref(),
         };
         let row_items = row.items(cx.world, PODS_MAX / shown.len().max(2));
-        if animated.contains(&i) {
+        if animated.contains(&index) {
             pulses.extend(row.pulse(&row_items));
         }
         items.extend(row_items);
@@ -116,12 +117,15 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
             if rule.host.is_empty() { model.address.clone() } else { rule.host.to_string() };
         items.push(external_client(rule, model.host.clone()));
     }
-    let rules = match model.is_gateway {
-        true => listing("HTTPRoute", "", ""),
-        false => Listing { filter: key.name.to_string(), ..listing("Ingress", &key.namespace, "") },
+
+    let rules = if model.is_gateway {
+        listing("HTTPRoute", "", "")
+    } else {
+        Listing { filter: key.name.to_string(), ..listing("Ingress", &key.namespace, "") }
     };
     head.model = Model::Entrypoint(Box::new(model));
     items.extend(dropped_item(Some(&head.key), dropped, rules));
+
     let mut secrets = certificate::items(&certificates, &head.key);
     let dropped = truncate(
         &mut secrets,
@@ -131,8 +135,11 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     );
     items.extend(secrets);
     items.extend(dropped_item(Some(&head.key), dropped, listing("Secret", &key.namespace, "")));
+
     items.extend(
-        other.as_ref().and_then(|trace| fallback(&head.key, &path_rules, default.as_ref(), trace)),
+        unmatched
+            .as_ref()
+            .and_then(|trace| fallback(&head.key, &path_rules, default.as_ref(), trace)),
     );
     items.push(head);
     DiagramContent { items, answer, pulses }

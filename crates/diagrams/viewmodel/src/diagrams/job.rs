@@ -108,8 +108,9 @@ fn parallelism_handles(key: &Key, model: &model::Job) -> [Handle; 2] {
         handle.unless(has_finished.then_some(t!("handle-job-finished")))
     };
 
-    let (name, now) = (&key.name, model.parallelism);
-    let lower = patch(Step::Down, t!("handle-lower-parallelism", name), now.saturating_sub(1));
-    let higher = patch(Step::Up, t!("handle-raise-parallelism", name), now + 1);
-    [lower.unless((now == 0).then_some(t!("handle-no-parallelism"))), higher]
+    let name = &key.name;
+    let current = model.parallelism;
+    let lower = patch(Step::Down, t!("handle-lower-parallelism", name), current.saturating_sub(1));
+    let higher = patch(Step::Up, t!("handle-raise-parallelism", name), current + 1);
+    [lower.unless((current == 0).then_some(t!("handle-no-parallelism"))), higher]
 }

@@ -29,7 +29,7 @@ const PODS_MAX: usize = 200;
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let key = &cx.about.key;
     let Some((mut head, selector)) = subject(cx) else { return DiagramContent::default() };
-    let text = selector.0.to_string();
+    let text = selector.selector.to_string();
 
     let pods = cx.world.within::<Pod>(&key.namespace).map(|(_, pod)| pod);
     let (matching, others): (Vec<&Pod>, Vec<&Pod>) = pods.partition(|pod| selector.matches(pod));
@@ -66,15 +66,16 @@ fn subject(cx: &DiagramContext<'_>) -> Option<(Item, PodSelector)> {
     let (mut item, selector, handle, purpose) = if cx.about.kind == "Service" {
         let service = cx.world.get::<Service>(key)?;
         let selector = PodSelector::of_service(service);
-        let purpose = t!("labels-view-service", name, labels = selector.0.requirements().len());
+        let purpose =
+            t!("labels-view-service", name, labels = selector.selector.requirements().len());
         (of_object(service, key), selector, selector_handle(service, key), purpose)
     } else {
         let deployment = cx.world.get::<Deployment>(key)?;
         let selector = Selector::of(&deployment.spec.selector);
-        let selector =
-            PodSelector(selector.unwrap_or_else(|_| Selector::nothing()), cx.about.clone());
+        let selector = selector.unwrap_or_else(|_| Selector::nothing());
+        let selector = PodSelector { selector, subject: cx.about.clone() };
         let pods = count(deployment.spec.replicas.unwrap_or(1));
-        let labels = selector.0.requirements().len();
+        let labels = selector.selector.requirements().len();
 
         let target = Target { resource: "deployment", key };
         let handle = target.handle(HandleKind::Selector, t!("handle-selector", name), &[]);
@@ -94,7 +95,11 @@ fn subject(cx: &DiagramContext<'_>) -> Option<(Item, PodSelector)> {
 
 /// Counts the subject's ready endpoints, if it's a Service that can have any.
 fn ready_endpoints(cx: &DiagramContext<'_>) -> Option<u32> {
-    let service = cx.world.get::<Service>(&cx.about.key).filter(|_| cx.about.kind == "Service")?;
+    if cx.about.kind != "Service" {
+        return None;
+    }
+
+    let service = cx.world.get::<Service>(&cx.about.key)?;
     let verdict = ServiceVerdict::of(service, cx.world.slices_of(&cx.about.key), &|_, _| false);
     (verdict.state != ServiceState::Alias).then_some(verdict.endpoints.ready)
 }
@@ -108,7 +113,8 @@ fn clients(cx: &DiagramContext<'_>) -> Item {
     Item { state, ..plain(CLIENTS, Kind::Client, t!("service-view-clients")) }
 }
 
-/// Returns whether a Pod matched the selector, until a change of labels made its ReplicaSet release it.
+/// Returns whether a Pod matched the selector, until a change of labels made its ReplicaSet release
+/// it.
 fn is_released(cx: &DiagramContext<'_>, selector: &PodSelector, pod: &Pod) -> bool {
     let meta = &pod.metadata;
     let has_lost_owner = meta.labels.get(HASH).is_some() && meta.owner_references.is_empty();
@@ -169,7 +175,7 @@ fn matching_items(
         items.extend(with_labels(cx, item, selector, pod, pods.len()));
     }
 
-    let table = listing("Pod", &key.namespace, &selector.0.to_string());
+    let table = listing("Pod", &key.namespace, &selector.selector.to_string());
     items.extend(dropped_item(Some(head), dropped, table));
     items
 }
@@ -235,9 +241,10 @@ fn summary(
 /// Returns the command that gives a Pod the first label that it needs to match again.
 fn restore(cx: &DiagramContext<'_>, selector: &PodSelector, pod: &Pod) -> Option<Help> {
     let meta = &pod.metadata;
-    let mut requirements = selector.0.requirements().iter();
+    let mut requirements = selector.selector.requirements().iter();
     let unmet = requirements.find(|it| !it.matches(meta.labels.get(it.key()).map(Str::as_str)))?;
-    let (key, value) = (unmet.key(), selector.0.exact(unmet.key())?);
+    let key = unmet.key();
+    let value = selector.selector.exact(unmet.key())?;
 
     let resource = cx.about.kind.to_ascii_lowercase();
     cx.tried(

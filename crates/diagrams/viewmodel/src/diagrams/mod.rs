@@ -142,10 +142,12 @@ pub trait Diagram {
     /// Called when a fault is injected into a node or component, or repaired.
     fn infra(&mut self) {}
 
-    /// Updates the canvas, and returns the summary that applies unless something drawn has a problem.
+    /// Updates the canvas, and returns the summary that applies unless something drawn has a
+    /// problem.
     fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer;
 
-    /// Returns whether the diagram stands for a problem or a loss, even if it draws none of its objects.
+    /// Returns whether the diagram stands for a problem or a loss, even if it draws none of its
+    /// objects.
     fn covers(&self, _about: &Subject, _extent: Extent<'_>) -> bool {
         false
     }
@@ -163,7 +165,9 @@ impl Diagram for Whole {
     fn draw(&mut self, cx: &DiagramContext<'_>, canvas: &mut Canvas) -> Answer {
         let DiagramContent { items, answer, pulses } = (self.0)(cx);
         canvas.replace(items);
-        pulses.into_iter().for_each(|pulse| canvas.pulse(pulse));
+        for pulse in pulses {
+            canvas.pulse(pulse);
+        }
         answer
     }
 }
@@ -200,11 +204,12 @@ pub struct Entry {
     pub ticks: Option<Duration>,
     /// How the diagram builds its items.
     pub draws: DrawStrategy,
-    /// What the empty diagram offers. A component has none, because its handles make it decide something.
+    /// What the empty diagram offers. A component has none, because its handles make it decide
+    /// something.
     pub example: Option<Template>,
 }
 
-const SECOND: Option<Duration> = Some(Duration::secs(1));
+const EVERY_SECOND: Option<Duration> = Some(Duration::secs(1));
 
 /// The registrations of all diagrams.
 pub static ENTRIES: &[Entry] = &[
@@ -212,7 +217,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Application,
         about: &[],
         reads: application::READS,
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Kept(|| Box::new(application::Application::default())),
         example: Some(Template::OVERVIEW),
     },
@@ -220,7 +225,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Cluster,
         about: &[],
         reads: cluster::READS,
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Kept(|| Box::new(cluster::Cluster::default())),
         example: Some(Template::OVERVIEW),
     },
@@ -228,7 +233,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::NodeResources,
         about: &["Node"],
         reads: &["Node", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(node_resources::draw),
         example: Some(Template::OVERVIEW),
     },
@@ -236,7 +241,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::AllNodes,
         about: &[],
         reads: &["Node"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Kept(|| Box::new(dense::AllNodes::default())),
         example: Some(Template::OVERVIEW),
     },
@@ -244,7 +249,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Pod,
         about: &["Pod"],
         reads: &["Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(pod::draw),
         example: Some(Template {
             file: "pod",
@@ -257,7 +262,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Labels,
         about: &["Deployment", "Service"],
         reads: &["Pod", "Deployment", "ReplicaSet", "Service", "EndpointSlice"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(labels::draw),
         example: Some(Template::shop("service/orrery-examples/shop", &["Deployment", "Service"])),
     },
@@ -265,7 +270,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Deployment,
         about: &["Deployment"],
         reads: &["Deployment", "ReplicaSet", "Pod", "PodDisruptionBudget"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(deployment::draw),
         example: Some(Template::shop("deployment/orrery-examples/shop", &["Deployment"])),
     },
@@ -273,7 +278,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::DaemonSet,
         about: &["DaemonSet"],
         reads: &["DaemonSet", "Pod", "Node"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(daemonset::draw),
         example: Some(Template {
             file: "daemonset",
@@ -286,7 +291,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::StatefulSet,
         about: &["StatefulSet"],
         reads: &["StatefulSet", "Pod", "PersistentVolumeClaim", "PersistentVolume"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(statefulset::draw),
         example: Some(Template {
             file: "statefulset",
@@ -299,7 +304,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Autoscaler,
         about: &["HorizontalPodAutoscaler"],
         reads: &["HorizontalPodAutoscaler", "Pod", "Deployment"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(autoscaler::draw),
         example: Some(Template {
             file: "autoscaler",
@@ -312,7 +317,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Service,
         about: &["Service"],
         reads: &["Service", "EndpointSlice", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(service::draw),
         example: Some(Template::shop("service/orrery-examples/shop", &["Service"])),
     },
@@ -330,7 +335,7 @@ pub static ENTRIES: &[Entry] = &[
             "Secret",
             "Pod",
         ],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(ingress::draw),
         example: Some(Template {
             file: "ingress",
@@ -343,7 +348,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::PodTimeline,
         about: &["Service", "Namespace", "Pod"],
         reads: &["Service", "EndpointSlice", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(race::draw),
         example: Some(Template::shop("service/orrery-examples/shop", &["Pod"])),
     },
@@ -351,7 +356,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Storage,
         about: &[],
         reads: &["PersistentVolumeClaim", "PersistentVolume", "StorageClass", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Kept(|| Box::new(storage::Storage::default())),
         example: Some(Template {
             file: "storage",
@@ -364,7 +369,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::ConfigMap,
         about: &["ConfigMap"],
         reads: &["ConfigMap", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(config::draw),
         example: Some(Template {
             file: "config",
@@ -377,7 +382,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Secret,
         about: &["Secret"],
         reads: &["Secret", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(config::draw),
         example: Some(Template {
             file: "config",
@@ -390,7 +395,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::Job,
         about: &["Job"],
         reads: &["Job", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(job::draw),
         example: Some(Template {
             file: "job",
@@ -403,7 +408,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::CronJob,
         about: &["CronJob"],
         reads: &["CronJob", "Job", "Pod"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(cronjob::draw),
         example: Some(Template {
             file: "cronjob",
@@ -434,7 +439,7 @@ pub static ENTRIES: &[Entry] = &[
             "Namespace",
         ],
         // Changes in the other namespaces trigger no redraw.
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Kept(|| Box::new(namespace::NamespaceDiagram::default())),
         example: Some(Template {
             file: "quota",
@@ -447,7 +452,7 @@ pub static ENTRIES: &[Entry] = &[
         view: View::NetworkPolicies,
         about: &["Namespace"],
         reads: &["Pod", "Service", "NetworkPolicy", "Namespace", "Ingress", "Gateway", "HTTPRoute"],
-        ticks: SECOND,
+        ticks: EVERY_SECOND,
         draws: DrawStrategy::Whole(network_policy::draw),
         example: Some(Template {
             file: "network-policy",
@@ -499,11 +504,11 @@ pub fn entry(view: View) -> &'static Entry {
 impl Entry {
     /// Returns the objects that the diagram can focus on, with system objects last.
     pub fn choices(&self, world: &World) -> Vec<Subject> {
-        let of = |kind: &'static str| {
+        let of_kind = |kind: &'static str| {
             world.keys(kind).map(move |key| Subject { kind, key: key.clone() })
         };
-        let all = self.about.iter().flat_map(|kind| of(kind));
-        let mut all: Vec<Subject> = all.take(LOOKED_AT_MAX).collect();
+        let all = self.about.iter().flat_map(|kind| of_kind(kind));
+        let mut all: Vec<Subject> = all.take(SCANNED_MAX).collect();
         base::sort::by_cached_key(&mut all, |subject| system_rank(world, subject));
         all.truncate(CHOICES_MAX);
         all
@@ -511,23 +516,25 @@ impl Entry {
 
     /// Returns whether a change may affect the diagram of `about`.
     pub fn hears(&self, about: &Subject, touched: &ChangedObject) -> bool {
-        let space = match about.kind {
+        let namespace = match about.kind {
             "Namespace" => &about.key.name,
             _ => &about.key.namespace,
         };
         // The DaemonSet diagram also has the Pods of other namespaces on its nodes.
-        let near =
-            space.is_empty() || touched.key.namespace.is_empty() || self.view == View::DaemonSet;
+        let is_near = namespace.is_empty()
+            || touched.key.namespace.is_empty()
+            || self.view == View::DaemonSet;
         let is_controller = self.view == View::Ingress && touched.key.namespace == ADDON;
         self.reads.contains(&touched.kind)
-            && (near || is_controller || *space == touched.key.namespace)
+            && (is_near || is_controller || *namespace == touched.key.namespace)
     }
 
     /// Returns the best subject for showing `asked`: the object itself, one of its owners, its
     /// namespace, or a related object.
     pub fn fitting(&self, world: &World, asked: &Subject) -> Option<Subject> {
-        let space = Subject { kind: "Namespace", key: Key::new("", asked.key.namespace.clone()) };
-        let mut above = lineage(world, asked).into_iter().chain([space]);
+        let namespace =
+            Subject { kind: "Namespace", key: Key::new("", asked.key.namespace.clone()) };
+        let mut above = lineage(world, asked).into_iter().chain([namespace]);
         let found = above.find(|it| self.about.contains(&it.kind) && world.contains(it));
         if found.is_some() || !world.contains(asked) {
             return found;
@@ -541,7 +548,7 @@ impl Entry {
 /// The maximum number of subjects offered.
 const CHOICES_MAX: usize = 200;
 /// The maximum number of objects scanned for subjects.
-const LOOKED_AT_MAX: usize = 5_000;
+const SCANNED_MAX: usize = 5_000;
 
 /// Returns a sort key for subjects: 0 for user objects, 1 for system objects, and 2 for built-in
 /// ones that are rarely of interest.

@@ -31,12 +31,18 @@ use workloads::Workload;
 const EACH_MAX: usize = 90;
 /// The maximum number of Pods sent for all workloads together.
 const PODS_MAX: usize = 900;
+/// The bounds of each workload's share of those.
+const WORKLOAD_PODS_MIN: usize = 4;
+const WORKLOAD_PODS_MAX: usize = 150;
 /// The maximum number of other namespaces sent.
 const OTHERS_MAX: usize = 20;
 /// The maximum number of unused ConfigMaps and Secrets sent.
 const UNUSED_MAX: usize = 4;
 /// The ConfigMap that Kubernetes puts in every namespace.
 const ROOT_CA: &str = "kube-root-ca.crt";
+/// What a namespace's rank gains if a user created it, and if it has Pods.
+const USER_RANK: i64 = 2;
+const PODS_RANK: i64 = 3;
 
 /// The state of the namespace diagram: the call graph that connects a small namespace's objects.
 #[derive(Default)]
@@ -60,13 +66,16 @@ impl Diagram for NamespaceDiagram {
 
 /// Builds the items and summary of the namespace diagram.
 fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
-    let (world, name) = (cx.world, &cx.about.key.name);
-    let Some(space) = world.get::<Namespace>(&cx.about.key) else {
+    let world = cx.world;
+    let name = &cx.about.key.name;
+    let Some(namespace) = world.get::<Namespace>(&cx.about.key) else {
         return DiagramContent::default();
     };
-    let mut head = of_object(space, &cx.about.key);
+
+    let mut head = of_object(namespace, &cx.about.key);
     // Kubernetes and its add-ons need their namespaces.
     head.is_deletable &= name != "default" && !is_system(name);
+
     let pods = pod_counts(world, name);
     let mut contents = NamespaceContents { pods: pods.existing(), ..NamespaceContents::default() };
     for (title, counts) in [
@@ -75,13 +84,14 @@ fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
     ] {
         head.facts.extend(counts.iter().map(|count| fact(title, count.as_str())));
     }
+
     let mut workloads = workloads::all(cx, name);
     let is_small = workloads.len() <= wiring::WORKLOADS_MAX;
     workloads::add_deleted_pods(cx, &mut workloads);
 
     let (quotas, full) = quotas::items(world, name);
     quotas::describe_usage(world, name, &mut contents);
-    head.handles = quotas::handles(world, space);
+    head.handles = quotas::handles(world, namespace);
 
     let mut items = Vec::new();
     for (kind, mut all) in [
@@ -128,7 +138,9 @@ fn content(cx: &DiagramContext<'_>, calls: &mut Application) -> DiagramContent {
 
     let is_compared_sent = neighbor.is_some();
     items.extend(others);
-    items.extend(namesakes.into_iter().filter(|_| is_compared_sent));
+    if is_compared_sent {
+        items.extend(namesakes);
+    }
 
     items.insert(0, Item { model: Model::NamespaceContents(contents), ..head });
     let answer = summary(world, name, &pods, full);
@@ -209,34 +221,42 @@ fn workload_items(
     name: &str,
     omitted: &mut Vec<Overflow>,
 ) -> Vec<Item> {
-    let totals = |all: &[Workload<'_>]| {
-        all.iter()
-            .fold((0, 0), |sum, member| (sum.0 + member.pods.len(), sum.1 + member.troubled_pods))
-    };
-    let (before, mut kept) = (totals(&all), Vec::new());
+    let pod_count = |all: &[Workload<'_>]| all.iter().map(|it| it.pods.len()).sum::<usize>();
+    let troubled_count =
+        |all: &[Workload<'_>]| all.iter().map(|it| it.troubled_pods).sum::<usize>();
+    let pods_before = pod_count(&all);
+    let troubled_before = troubled_count(&all);
+
+    // Each kind has its own limit and its own count of the rest.
+    let mut kept = Vec::new();
     while let Some(kind) = all.first().map(|first| first.card.kind.clone()) {
         let mut of_kind: Vec<Workload<'_>> =
-            all.extract_if(.., |member| member.card.kind == kind).collect();
+            all.extract_if(.., |workload| workload.card.kind == kind).collect();
         let mut left_out = none_of(&kind, name);
         keep(
             &mut of_kind,
             EACH_MAX,
             &mut left_out,
-            |member| member.has_subject(world),
-            |member| has_problem(member.item.state.mark),
+            |workload| workload.has_subject(world),
+            |workload| has_problem(workload.item.state.mark),
         );
         omitted.push(left_out);
         kept.append(&mut of_kind);
     }
-    let after = totals(&kept);
-    let (hidden, failing) = ((before.0 - after.0) as u32, (before.1 - after.1) as u32);
+
+    let hidden = (pods_before - pod_count(&kept)) as u32;
+    let failing = (troubled_before - troubled_count(&kept)) as u32;
     omitted.push(Overflow { hidden, failing, ..none_of("Pod", name) });
-    let each = (PODS_MAX / kept.len().max(1)).clamp(4, 150);
-    kept.into_iter().flat_map(|workload| workload.into_items(world, each)).collect()
+
+    let pods_max = (PODS_MAX / kept.len().max(1)).clamp(WORKLOAD_PODS_MIN, WORKLOAD_PODS_MAX);
+    kept.into_iter().flat_map(|workload| workload.into_items(world, pods_max)).collect()
 }
 
-fn tile(mut item: Item, kind: &str, (name, detail): (&str, String)) -> Item {
-    item.facts.extend((!detail.is_empty()).then(|| fact(name, detail.as_str())));
+/// Makes an item a tile. Unless it's empty, the detail is also a fact with the name `title`.
+fn tile(mut item: Item, kind: &str, title: &str, detail: String) -> Item {
+    if !detail.is_empty() {
+        item.facts.push(fact(title, detail.as_str()));
+    }
     Item { model: Model::Tile(Tile { kind: kind.into(), detail, is_name_reused: false }), ..item }
 }
 
@@ -249,53 +269,57 @@ fn edge_to(to: protocol::Key) -> Edge {
 fn services(cx: &DiagramContext<'_>, namespace: &str, workloads: &mut [Workload<'_>]) -> Vec<Item> {
     let mut all = Vec::new();
     for (key, service) in cx.world.within::<Service>(namespace) {
-        let (spec, mut item) = (&service.spec, of_object(service, key));
+        let spec = &service.spec;
+        let mut item = of_object(service, key);
+
         item.is_deletable &= key.namespace != "default" || key.name != "kubernetes";
 
         let selected = workloads.iter_mut().filter(|workload| workload.is_selected_by(service));
-        let (mut names, mut unplaced) = (Vec::new(), Some(item.key.clone()));
+        let mut names = Vec::new();
+        let mut unplaced = Some(item.key.clone());
         for workload in selected.take(EACH_MAX) {
             item.edges.push(edge_to(workload.item.key.clone()));
             workload.card.service = workload.card.service.take().or_else(|| unplaced.take());
             names.push(workload.item.name.as_str());
         }
+
         if let Some(problem) = service_health::fault(cx, key, service) {
             item.state = service_health::fault_state(problem);
         }
-        all.push(tile(
-            item,
-            "Service",
-            match names.is_empty() {
-                true => ("type", spec.type_.to_string()),
-                false => (t!("namespace-view-routes"), format!("→ {}", names.join(", "))),
-            },
-        ));
+
+        all.push(if names.is_empty() {
+            tile(item, "Service", "type", spec.type_.to_string())
+        } else {
+            tile(item, "Service", t!("namespace-view-routes"), format!("→ {}", names.join(", ")))
+        });
     }
     all
 }
 
 /// Returns the items for all Ingresses, with edges to their backend Services.
 fn ingresses(world: &World, name: &Str) -> Vec<Item> {
-    let each = world.within::<Ingress>(name).map(|(key, ingress)| {
+    let items = world.within::<Ingress>(name).map(|(key, ingress)| {
         let rules = ingress.spec.rules.iter().filter_map(|rule| rule.http.as_ref());
         let backends = rules.flat_map(|http| &http.paths).map(|path| &path.backend);
         let backends = backends.chain(ingress.spec.default_backend.as_deref());
         let names = backends.filter_map(|backend| Some(backend.service.as_ref()?.name.as_str()));
         let names = Vec::from_iter(names.collect::<base::BTreeSet<&str>>());
+
         let mut item = of_object(ingress, key);
         item.edges = names.iter().map(|to| edge_to(format!("service/{name}/{to}"))).collect();
+
         let exists = |to: &str| world.get::<Service>(&Key::new(name.clone(), to)).is_some();
         if let Some(name) = names.iter().find(|to| !exists(to)) {
             item.state = state(StatusIcon::Failed, t!("namespace-view-no-backend", name));
         }
-        tile(item, "Ingress", (t!("namespace-view-routes"), format!("→ {}", names.join(", "))))
+        tile(item, "Ingress", t!("namespace-view-routes"), format!("→ {}", names.join(", ")))
     });
-    each.collect()
+    items.collect()
 }
 
 /// Returns the items for all PVCs, with their requested sizes.
 fn claims(world: &World, name: &str) -> Vec<Item> {
-    let each = world.within::<PersistentVolumeClaim>(name).map(|(key, claim)| {
+    let items = world.within::<PersistentVolumeClaim>(name).map(|(key, claim)| {
         let phase = claim.status.phase.as_str();
         let mark = match phase {
             "Bound" => StatusIcon::Plain,
@@ -304,31 +328,29 @@ fn claims(world: &World, name: &str) -> Vec<Item> {
         };
         let size = claim.spec.resources.requests.get("storage").map(amount::size);
         let item = Item { state: state(mark, phase), ..of_object(claim, key) };
-        tile(item, "PersistentVolumeClaim", ("storage", size.unwrap_or_default()))
+        tile(item, "PersistentVolumeClaim", "storage", size.unwrap_or_default())
     });
-    each.collect()
+    items.collect()
 }
 
 /// Returns the items for the other namespaces. Those that users created and that have Pods rank
 /// highest.
 fn other_namespaces(world: &World, name: &Str) -> Vec<Item> {
     let others = world.all::<Namespace>().filter(|(key, _)| key.name != *name);
-    let each = others.map(|(key, other)| {
+    let items = others.map(|(key, other)| {
         let counts = pod_counts(world, &key.name);
-        let (pods, failing) = (counts.existing(), counts.failing() + counts.of(PodState::Failed));
+        let pods = counts.existing();
+        let failing = counts.failing() + counts.of(PodState::Failed);
         let mut item = of_object(other, key);
-        item.rank = 2 * i64::from(!is_system(&key.name)) + 3 * i64::from(pods > 0);
+        item.rank = USER_RANK * i64::from(!is_system(&key.name)) + PODS_RANK * i64::from(pods > 0);
         if failing > 0 {
             item.state =
                 state(StatusIcon::CrashLoop, t!("namespace-view-other-failing", failing, pods));
         }
-        tile(
-            item,
-            "Namespace",
-            (t!("namespace-view-contains"), t!("shared-view-pods", count = pods)),
-        )
+        let detail = t!("shared-view-pods", count = pods);
+        tile(item, "Namespace", t!("namespace-view-contains"), detail)
     });
-    each.collect()
+    items.collect()
 }
 
 fn pod_counts(world: &World, namespace: &str) -> PodCounts {

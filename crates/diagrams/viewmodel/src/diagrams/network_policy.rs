@@ -60,18 +60,19 @@ impl Pair {
 
     /// Returns the denying policies if every port is denied.
     fn fully_denied(&self) -> Option<&Str> {
-        let first = self.ports.first()?.1.as_ref();
-        first.filter(|_| self.ports.iter().all(|(_, by)| by.is_some()))
+        let is_open = self.ports.iter().any(|(_, by)| by.is_none());
+        if is_open { None } else { self.any_denied() }
     }
 }
 
 /// Builds the items and summary of the NetworkPolicy diagram.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
-    let space = &cx.about.key.name;
-    let (peers, complete) = peers::all(cx.world, space);
+    let namespace = &cx.about.key.name;
+    let (peers, is_complete) = peers::all(cx.world, namespace);
     let first_group = peers.iter().take_while(|peer| peer.item.kind != Kind::Pod).count();
     let pairs = pairs(cx, &peers);
-    let (chosen, answer) = summary::answer(cx, &peers, &pairs, complete);
+    let (chosen, answer) = summary::answer(cx, &peers, &pairs, is_complete);
+
     let mut groups = ranked_groups(cx, &peers, first_group..peers.len(), &pairs, chosen);
     let hidden = groups.split_off(GROUPS_SHOWN.min(groups.len()));
     let failing = hidden.iter().filter(|group| has_problem(peers[**group].item.state.mark));
@@ -80,6 +81,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         failing: failing.count() as u32,
         ..Overflow::default()
     };
+
+    // The peers before the groups are always shown, at the lowest rank.
     let rank = |peer: usize| match groups.iter().position(|group| *group == peer) {
         Some(place) => Some((GROUPS_SHOWN - place) as i64),
         None => (peer < first_group).then_some(0),
@@ -89,33 +92,34 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let mut items: Vec<Item> = shown
         .filter_map(|(peer, rank)| Some(Item { rank: (*rank)?, ..peer.item.clone() }))
         .collect();
-    items.extend(dropped_item(None, dropped, listing("Pod", space, "")));
-    for (i, pair) in pairs.iter().enumerate() {
+    items.extend(dropped_item(None, dropped, listing("Pod", namespace, "")));
+
+    for (index, pair) in pairs.iter().enumerate() {
         if ranks[pair.from].is_some() && ranks[pair.to].is_some() {
-            let checks = (chosen == Some(i)).then(|| direction_checks(cx, &peers, pair));
+            let checks = (chosen == Some(index)).then(|| direction_checks(cx, &peers, pair));
             let handles = Vec::from_iter(handles::of_pair(cx.world, &peers, pair));
             items.push(Item { handles, ..cell(cx, &peers, pair, checks.unwrap_or_default()) });
         }
     }
-    items.extend(namespace_item(cx, &pairs, complete));
+    items.extend(namespace_item(cx, &pairs, is_complete));
 
-    let mut policies: Vec<(&Key, &NetworkPolicy)> = cx.world.within(space).collect();
+    let mut policies: Vec<(&Key, &NetworkPolicy)> = cx.world.within(namespace).collect();
     let dropped =
         truncate(&mut policies, POLICIES_MAX, |(_, it)| is_subject(cx.world, *it), |_| false);
     items.extend(policies.into_iter().map(|(key, policy)| policy_item(key, policy)));
-    items.extend(dropped_item(None, dropped, listing("NetworkPolicy", space, "")));
+    items.extend(dropped_item(None, dropped, listing("NetworkPolicy", namespace, "")));
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
 /// Returns the namespace's item. Its status counts the policies, and its gauge the allowed
 /// connections if all of them are known.
-fn namespace_item(cx: &DiagramContext<'_>, pairs: &[Pair], complete: bool) -> Option<Item> {
+fn namespace_item(cx: &DiagramContext<'_>, pairs: &[Pair], is_complete: bool) -> Option<Item> {
     let key = &cx.about.key;
     let mut item = of_object(cx.world.get::<Namespace>(key)?, key);
     let count = cx.world.within::<NetworkPolicy>(&key.name).count();
     item.state = state(StatusIcon::Plain, t!("network-policy-view-policies", count));
 
-    if complete && !pairs.is_empty() && pairs.iter().all(|pair| !pair.ports.is_empty()) {
+    if is_complete && !pairs.is_empty() && pairs.iter().all(|pair| !pair.ports.is_empty()) {
         let total = pairs.len() as u64;
         let allowed = pairs.iter().filter(|pair| pair.fully_denied().is_none()).count() as u64;
         let text = t!("network-policy-view-allowed-count", allowed, total);
@@ -134,10 +138,10 @@ fn policy_item(key: &Key, policy: &NetworkPolicy) -> Item {
 }
 
 /// Sorts the Pod groups by how much they belong in a matrix that can't hold them all. First come
-/// the subject's groups, the source and the destination of the `chosen` pair, and the groups that the
-/// subject's rules allow. Next are the group with the most denied connections and the namespace's
-/// own with the fewest, which is usually the one that a policy allows. Failing groups follow, then
-/// the rest by denied connections.
+/// the subject's groups, the source and the destination of the `chosen` pair, and the groups that
+/// the subject's rules allow. Next are the group with the most denied connections and the
+/// namespace's own with the fewest, which is usually the one that a policy allows. Failing groups
+/// follow, then the rest by denied connections.
 fn ranked_groups(
     cx: &DiagramContext<'_>,
     peers: &[Peer],
@@ -151,10 +155,11 @@ fn ranked_groups(
         denials[pair.from] += 1;
         denials[pair.to] += 1;
     }
+
     let by_denials = |group: &usize| denials[*group];
     let most = groups.clone().max_by_key(by_denials).filter(|group| denials[*group] > 0);
     let own_groups = groups.clone().filter(|group| peers[*group].namespace == cx.about.key.name);
-    let fewest = own_groups.min_by_key(by_denials).filter(|_| most.is_some());
+    let fewest = if most.is_some() { own_groups.min_by_key(by_denials) } else { None };
 
     let subject = world.subject.key.as_deref().and_then(subject_of);
     let policy_key = subject.as_ref().filter(|it| it.kind == "NetworkPolicy").map(|it| &it.key);
@@ -163,8 +168,9 @@ fn ranked_groups(
         let pod = peers[group].pods.first().and_then(|(key, _)| world.get(key));
         let is_subject =
             subject.as_ref().zip(pod).is_some_and(|(it, pod)| concerns(world, it, pod));
-        let is_source = chosen.is_some_and(|at| pairs[at].from == group);
-        let is_chosen = chosen.is_some_and(|at| [pairs[at].from, pairs[at].to].contains(&group));
+        let is_source = chosen.is_some_and(|index| pairs[index].from == group);
+        let is_chosen =
+            chosen.is_some_and(|index| [pairs[index].from, pairs[index].to].contains(&group));
         let is_allowed =
             policy_key.zip(pod).is_some_and(|(key, pod)| handles::allows(world, key, pod));
         let is_extreme = [most, fewest].contains(&Some(group));
@@ -315,7 +321,7 @@ fn rules(cx: &DiagramContext<'_>, peer: &Peer, direction: &str) -> Vec<Field> {
 
 /// Returns the verdict and its reason for the source's egress and the destination's ingress.
 fn direction_checks(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec<Check> {
-    let space = &cx.about.key.name;
+    let namespace = &cx.about.key.name;
     let by = pair.any_denied();
     let egress_allowed = by.is_none_or(|by| !by.starts_with("egress"));
 
@@ -330,16 +336,19 @@ fn direction_checks(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> Vec
         .any(|hop| matches!(&hop.what, HopKind::Admitted { by, .. } if by.contains("ingress")));
 
     let describe_allowed = |by: Option<&Str>, direction: &str| {
-        by.map_or_else(String::new, |by| describe::describe_allowed(cx.world, space, by, direction))
+        by.map_or_else(String::new, |by| {
+            describe::describe_allowed(cx.world, namespace, by, direction)
+        })
     };
     let ingress_reason = if is_admitted {
         t!("network-policy-view-policy-allows")
     } else {
         t!("network-policy-view-no-policy")
     };
-    let egress = match egress_allowed {
-        true => t!("network-policy-view-not-blocked").into(),
-        false => describe_allowed(by, "egress"),
+    let egress = if egress_allowed {
+        t!("network-policy-view-not-blocked").into()
+    } else {
+        describe_allowed(by, "egress")
     };
     let ingress = match ingress_denied_by {
         None => ingress_reason.into(),

@@ -20,28 +20,33 @@ use super::{DiagramContent, DiagramContext};
 use crate::changes::micros;
 use crate::inspect::causes::plain_kind;
 use crate::pod_lifecycles::picks;
-use end::Round;
+use end::Batch;
 
 /// Startups or terminations less than this far apart count as one batch.
-const ROUND: Duration = Duration::secs(15);
+const BATCH_GAP: Duration = Duration::secs(15);
 /// The maximum number of lanes for steps.
 const STEPS_MAX: usize = 10;
+const MICROS_PER_TENTH: i64 = 100_000;
 
 /// A filter for the Pods to consider.
 type PodFilter<'a> = &'a dyn Fn(&Pod) -> bool;
 
 /// Builds the Pod timeline.
 pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
-    let (kind, key) = (cx.about.kind, &cx.about.key);
+    let kind = cx.about.kind;
+    let key = &cx.about.key;
     if cx.world.object(kind, key).is_none() {
         return DiagramContent::default();
     }
-    let service = cx.world.get::<Service>(key).filter(|_| kind == "Service");
+
+    let service = if kind == "Service" { cx.world.get::<Service>(key) } else { None };
     let is_subject = |pod: &Pod| match service {
         Some(service) => picks(service, pod),
         None if kind == "Namespace" => pod.metadata.namespace == key.name,
         None => pod.metadata.namespace == key.namespace && pod.metadata.name == key.name,
     };
+
+    // A time range that the user has selected shows other Pods too, or else its writes.
     let elsewhere = || {
         let stretch = cx.pod_lifecycles.stretch.as_ref()?;
         story(cx, None, &|_| true).or_else(|| writes::draw(cx, stretch))
@@ -58,26 +63,30 @@ fn story(
     service: Option<&Service>,
     among: PodFilter<'_>,
 ) -> Option<DiagramContent> {
-    let round = Round::last(cx, service, among);
-    let service = round.as_ref().map_or(service, |round| round.service);
-    let asked = end::asked(cx, service, &end::within(cx, round.as_ref()));
-    let lost = asked.iter().any(|asked| !asked.answered);
-    let slowest = start::slowest(cx, among).filter(|(start, _)| match &round {
-        None => !lost,
-        Some(round) if cx.pod_lifecycles.stretch.is_some() => {
-            !lost && start.took(cx.now) > round.chosen.took(cx.now)
+    let batch = Batch::last(cx, service, among);
+    let service = batch.as_ref().map_or(service, |batch| batch.service);
+    let requests = end::requests_to(cx, service, &end::within(cx, batch.as_ref()));
+    let has_failures = requests.iter().any(|request| !request.answered);
+
+    // A startup is shown only if it matters more than the terminations and the failed requests.
+    let slowest = start::slowest(cx, among).filter(|(start, _)| match &batch {
+        None => !has_failures,
+        Some(batch) if cx.pod_lifecycles.stretch.is_some() => {
+            !has_failures && start.took(cx.now) > batch.chosen.took(cx.now)
         }
-        Some(round) if cx.about.kind == "Pod" => start.made > round.chosen.deleted.0,
-        Some(round) if asked.is_empty() => start.end(cx.now) + ROUND > round.chosen.deleted.0,
-        Some(round) => start.made > round.within.end + ROUND,
+        Some(batch) if cx.about.kind == "Pod" => start.made > batch.chosen.deleted.0,
+        Some(batch) if requests.is_empty() => {
+            start.end(cx.now) + BATCH_GAP > batch.chosen.deleted.0
+        }
+        Some(batch) => start.made > batch.within.end + BATCH_GAP,
     });
     match slowest {
-        Some((start, of)) => Some(start::draw(cx, start, of)),
-        None => (lost || round.is_some()).then(|| end::draw(cx, service, round)),
+        Some((start, total)) => Some(start::draw(cx, start, total)),
+        None => (has_failures || batch.is_some()).then(|| end::draw(cx, service, batch)),
     }
 }
 
-fn stretch(
+fn span(
     from: Instant,
     to: Option<Instant>,
     mark: StatusIcon,
@@ -94,10 +103,11 @@ fn axis(within: &Range<Instant>, now: Instant, target: &str) -> Model {
 
 /// Formats a duration in seconds, with one decimal below 10: `0.6`, `12`.
 fn seconds(time: Duration) -> String {
-    match (time.as_micros() + 50_000) / 100_000 {
+    let tenths = (time.as_micros() + MICROS_PER_TENTH / 2) / MICROS_PER_TENTH;
+    match tenths {
         0 => "0.1".into(),
-        tenths @ 100.. => ((tenths + 5) / 10).to_string(),
-        tenths => format!("{}.{}", tenths / 10, tenths % 10),
+        100.. => ((tenths + 5) / 10).to_string(),
+        _ => format!("{}.{}", tenths / 10, tenths % 10),
     }
 }
 

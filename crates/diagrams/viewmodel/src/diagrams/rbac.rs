@@ -35,7 +35,8 @@ struct Row<'a> {
 
 impl Row<'_> {
     fn is_same_subject(&self, other: &Row<'_>) -> bool {
-        let (a, b) = (self.subject, other.subject);
+        let a = self.subject;
+        let b = other.subject;
         a.name == b.name && a.kind == b.kind && a.namespace == b.namespace
     }
 }
@@ -55,27 +56,38 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     // Hide the cluster's many built-in bindings.
     rows.retain(|row| !is_built_in(row));
     base::sort::by_cached_key(&mut rows, |row| row.grant.subject.clone());
-    let mut spaces = columns(world, &rows);
+
+    // The example is about the subject in focus, starting with its row.
+    let mut namespaces = columns(world, &rows);
     let Summary { answer, mut table, subject } = match row_of_subject(cx, &rows) {
         Some(first) => {
             let same = rows.iter().filter(|row| row.is_same_subject(first));
             let mut own: Vec<Row<'_>> = same.cloned().collect();
             base::sort::by_key(&mut own, |row| row.item.key != first.item.key);
-            summary::of(cx, &own, &spaces)
+            summary::of(cx, &own, &namespaces)
         }
-        None => summary::of(cx, &rows, &spaces),
+        None => summary::of(cx, &rows, &namespaces),
     };
-    let denied = table.denied.clone().unwrap_or_default();
+
+    let (denied_row, denied_namespace) = table.denied.clone().unwrap_or_default();
     let mut omitted = none_of("Namespace", "");
-    keep(&mut spaces, NAMESPACES_MAX, &mut omitted, |_| false, |space| **space == *denied.1);
-    table.namespaces = spaces.iter().map(Str::to_string).collect();
+    keep(
+        &mut namespaces,
+        NAMESPACES_MAX,
+        &mut omitted,
+        |_| false,
+        |namespace| **namespace == *denied_namespace,
+    );
+    table.namespaces = namespaces.iter().map(Str::to_string).collect();
     table.omitted.push(omitted);
+
+    // The example's row and the subject's are sent in addition to the limit.
     let mut sent = base::BTreeSet::new();
     for kind in ["RoleBinding", "ClusterRoleBinding"] {
         let of_kind =
             rows.iter().filter(|row| row.item.namespace.is_empty() != (kind == "RoleBinding"));
         let (example, mut others): (Vec<_>, Vec<_>) =
-            of_kind.partition(|row| row.item.key == denied.0 || world.is_subject(&row.item.key));
+            of_kind.partition(|row| row.item.key == denied_row || world.is_subject(&row.item.key));
         let mut omitted = none_of(kind, "");
         keep(&mut others, ROWS_MAX, &mut omitted, |_| false, |row| row.grant.access.is_none());
         sent.extend(example.iter().chain(&others).map(|row| row.item.key.clone()));
@@ -90,15 +102,17 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
                 item.facts.push(fact(access.name(), resources));
             }
         }
-        item.handles
-            .extend(spaces.iter().filter_map(|space| handles::bind(world, &rows, row, space)));
+        item.handles.extend(
+            namespaces.iter().filter_map(|namespace| handles::bind(world, &rows, row, namespace)),
+        );
         item
     };
     let mut items: Vec<Item> =
         rows.iter().filter(|row| sent.contains(&row.item.key)).map(row_item).collect();
-    if let Some(row) = items.iter_mut().find(|row| row.key == denied.0) {
+    if let Some(row) = items.iter_mut().find(|row| row.key == denied_row) {
         row.facts.push(fact(t!("rbac-view-denied-request"), table.request.as_str()));
     }
+
     if let Some(subject) = subject {
         table.subject_kind = subject.kind.to_string();
         let kind = if subject.kind == "ServiceAccount" { Kind::Account } else { Kind::Client };
@@ -110,7 +124,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     DiagramContent { items, answer, ..DiagramContent::default() }
 }
 
-/// Returns the row with the binding, role or ServiceAccount that the page is about, or else the focus.
+/// Returns the row with the binding, role or ServiceAccount that the page is about, or else the
+/// focus.
 fn row_of_subject<'a, 'world>(
     cx: &DiagramContext<'_>,
     rows: &'a [Row<'world>],
@@ -138,19 +153,19 @@ fn is_built_in(row: &Row<'_>) -> bool {
 /// comes last among equals.
 fn columns(world: &World, rows: &[Row<'_>]) -> Vec<Str> {
     let bound: base::BTreeSet<&str> = rows.iter().map(|row| row.item.namespace.as_str()).collect();
-    let spaces = world.all::<Namespace>().map(|(key, _)| key.name.clone());
-    let mut spaces: Vec<Str> = spaces.filter(|name| !name.starts_with("kube-")).collect();
-    base::sort::by_cached_key(&mut spaces, |name| {
+    let namespaces = world.all::<Namespace>().map(|(key, _)| key.name.clone());
+    let mut namespaces: Vec<Str> = namespaces.filter(|name| !name.starts_with("kube-")).collect();
+    base::sort::by_cached_key(&mut namespaces, |name| {
         (!bound.contains(name.as_str()), *name == "default", stage_order(name))
     });
-    spaces
+    namespaces
 }
 
 /// Returns a sort key that orders namespaces by deployment stage, from dev to prod. Other names
 /// come last.
 fn stage_order(name: &str) -> usize {
     const STAGES: [&str; 6] = ["dev", "test", "qa", "stag", "live", "prod"];
-    STAGES.iter().position(|stage_order| name.contains(stage_order)).unwrap_or(STAGES.len())
+    STAGES.iter().position(|stage| name.contains(stage)).unwrap_or(STAGES.len())
 }
 
 /// Returns a row for each subject of a binding.
@@ -160,9 +175,11 @@ fn rows_of<'a>(
     role: &RoleRef,
     subjects: &'a List<api::rbac::v1::Subject>,
 ) -> Vec<Row<'a>> {
-    let space = binding.namespace.as_str();
+    let namespace = binding.namespace.as_str();
     let rules = match role.kind.as_str() {
-        "Role" => world.get::<Role>(&Key::new(space, role.name.clone())).map(|role| &role.rules),
+        "Role" => {
+            world.get::<Role>(&Key::new(namespace, role.name.clone())).map(|role| &role.rules)
+        }
         _ => world.get::<ClusterRole>(&Key::new("", role.name.clone())).map(|role| &role.rules),
     };
 
@@ -171,16 +188,20 @@ fn rows_of<'a>(
         role: role.name.to_string(),
         role_kind: role.kind.to_string(),
         verbs: rules.map_or_else(|| t!("rbac-view-no-role").to_owned(), describe_verbs),
-        scope: match space {
+        scope: match namespace {
             "" => t!("rbac-view-all-namespaces").into(),
-            space => t!("rbac-view-in-namespace", space),
+            namespace => t!("rbac-view-in-namespace", space = namespace),
         },
         access,
         resources: rules
             .zip(access)
             .map(|(rules, access)| describe_resources(rules, access, 1))
             .unwrap_or_default(),
-        cluster_access: rules.filter(|_| space.is_empty()).and_then(|rules| cluster_access(rules)),
+        cluster_access: if namespace.is_empty() {
+            rules.and_then(|rules| cluster_access(rules))
+        } else {
+            None
+        },
         ..Grant::default()
     };
 

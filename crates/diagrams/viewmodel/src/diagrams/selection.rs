@@ -28,7 +28,10 @@ const ANY_VALUE: &str = "true";
 pub const SCANNED_MAX: usize = 10_000;
 
 /// A selector, and the Service or Deployment that has it. An empty one matches no Pod.
-pub struct PodSelector(pub Selector, pub Subject);
+pub struct PodSelector {
+    pub selector: Selector,
+    pub subject: Subject,
+}
 
 /// A Pod's labels, and those that it lacks. The ones that keep it from matching come first.
 pub struct PodLabels<'a>(Vec<PodLabel<'a>>);
@@ -42,24 +45,31 @@ struct PodLabel<'a> {
 impl PodSelector {
     /// Returns a Service's selector. An ExternalName Service ignores it.
     pub fn of_service(service: &Service) -> PodSelector {
-        let labels = service.spec.selector.iter().filter(|_| service.has_pod_selector());
-        let subject = Subject { kind: "Service", key: Key::of(&service.metadata) };
-        PodSelector(Selector::from_labels(labels), subject)
+        let labels = service.spec.selector.iter();
+        let selector = if service.has_pod_selector() {
+            Selector::from_labels(labels)
+        } else {
+            Selector::default()
+        };
+        PodSelector {
+            selector,
+            subject: Subject { kind: "Service", key: Key::of(&service.metadata) },
+        }
     }
 
     /// Returns whether the selector matches a Pod in its namespace.
     pub fn matches(&self, pod: &Pod) -> bool {
         let labels = &pod.metadata.labels;
-        !self.0.is_everything() && self.0.matches(|key| labels.get(key).map(Str::as_str))
+        !self.selector.is_everything()
+            && self.selector.matches(|key| labels.get(key).map(Str::as_str))
     }
 
-    /// Returns when a change of labels ended a Pod's match, if one did. Labels that the Pod had only
-    /// before the subject got this selector don't count.
+    /// Returns when a change of labels ended a Pod's match, if one did. Labels that the Pod had
+    /// only before the subject got this selector don't count.
     pub fn left_at(&self, world: &World, pod: &Pod) -> Option<Instant> {
-        let (_, change) = world
-            .memory
-            .before_relabeling(pod)
-            .find(|(old, change)| self.matches(old) && change.selected_by.contains(&self.1))?;
+        let (_, change) = world.memory.before_relabeling(pod).find(|(old, change)| {
+            self.matches(old) && change.selected_by.contains(&self.subject)
+        })?;
         (!self.matches(pod)).then_some(change.at)
     }
 
@@ -75,7 +85,7 @@ impl PodSelector {
     /// Compares a Pod's labels with the selector. `is_mistaken` says that it was meant to match.
     pub fn labels<'a>(&'a self, pod: &'a Pod, is_mistaken: bool) -> PodLabels<'a> {
         let labels = &pod.metadata.labels;
-        let requirements = self.0.requirements();
+        let requirements = self.selector.requirements();
 
         let status = |key: &Str, value: &str| {
             let mut tests = requirements.iter().filter(|test| test.key() == key).peekable();
@@ -152,8 +162,8 @@ impl PodLabels<'_> {
         });
     }
 
-    /// Among the labels that the selector doesn't test, puts those first that were set after the Pod
-    /// was created.
+    /// Among the labels that the selector doesn't test, puts those first that were set after the
+    /// Pod was created.
     pub fn prefer_changed(&mut self, world: &World, pod: &Pod) {
         let Some((original, _)) = world.memory.before_relabeling(pod).last() else { return };
         base::sort::by_key(&mut self.0, |label| {

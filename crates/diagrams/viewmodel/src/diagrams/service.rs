@@ -42,16 +42,17 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     let verdict = ServiceVerdict::with_pods(cx.world, service, &|pod, port| {
         cx.world.get::<Pod>(pod).is_some_and(|pod| cx.facts.is_closed(pod, port))
     });
+
     let backends = backends(cx.world, key);
-    let first = backends.values().find_map(|end| cx.world.get::<Pod>(end.pod.as_ref()?));
+    let first = backends.values().find_map(|endpoint| cx.world.get::<Pod>(endpoint.pod.as_ref()?));
     let selector_pairs = narrowest_first(cx.world, service);
     let mut head = head(cx, service, &verdict, &selector_pairs, first);
-    let near = near(cx.world, service, key, &backends);
+    let near = near_matches(cx.world, service, key, &backends);
     let waiting = waiting(cx.world, service, key);
     let pod_selector = PodSelector::of_service(service);
 
     let mut members: Vec<Member<'_>> =
-        backends.iter().map(|(ip, end)| Member::Endpoint(ip, end)).collect();
+        backends.iter().map(|(ip, endpoint)| Member::Endpoint(ip, endpoint)).collect();
     members.extend(waiting.iter().copied().map(Member::Waiting));
     let dropped = truncate(
         &mut members,
@@ -59,19 +60,21 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
         |member| member.is_subject(cx.world),
         |member| member.is_failing(cx.world),
     );
+
     let mut items = Vec::new();
     for member in members {
         match member {
-            Member::Endpoint(ip, end) => {
+            Member::Endpoint(ip, endpoint) => {
                 let to = endpoint_key(key, ip);
-                head.edges.push(Edge { to, word: String::new(), live: end.ready });
-                items.extend(endpoint_items(cx, ip, end));
+                head.edges.push(Edge { to, word: String::new(), live: endpoint.ready });
+                items.extend(endpoint_items(cx, ip, endpoint));
             }
             Member::Waiting(pod) => {
                 items.push(Item { parent: Some(head.key.clone()), ..of_pod(pod) });
             }
         }
     }
+
     add_labels(cx.world, &pod_selector, &selector_pairs, &mut items);
     items.extend(pod_selector.deleted_pods(cx, &head.key));
     items.extend(unselected_items(cx, &pod_selector, &near, &head.key));
@@ -81,9 +84,9 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
     items.extend(external_client(service));
     items.extend(client_pods(cx).take(CLIENTS_MAX).filter_map(|key| client(cx, key, &backends)));
-    items.extend(cx.facts.rules(key).iter().enumerate().map(|(i, rule)| Item {
+    items.extend(cx.facts.rules(key).iter().enumerate().map(|(index, rule)| Item {
         parent: Some(head.key.clone()),
-        ..plain(&format!("rule/{i}"), Kind::Rule, rule)
+        ..plain(&format!("rule/{index}"), Kind::Rule, rule)
     }));
     items.push(head);
 
@@ -178,7 +181,9 @@ enum Member<'a> {
 impl Member<'_> {
     fn is_subject(&self, world: &World) -> bool {
         let pod = match self {
-            Member::Endpoint(_, end) => end.pod.as_ref().and_then(|pod| world.get::<Pod>(pod)),
+            Member::Endpoint(_, endpoint) => {
+                endpoint.pod.as_ref().and_then(|pod| world.get::<Pod>(pod))
+            }
             Member::Waiting(pod) => Some(*pod),
         };
         pod.is_some_and(|pod| is_subject(world, pod))
@@ -186,8 +191,10 @@ impl Member<'_> {
 
     fn is_failing(&self, world: &World) -> bool {
         let pod = match self {
-            Member::Endpoint(_, end) if end.ready => None,
-            Member::Endpoint(_, end) => end.pod.as_ref().and_then(|pod| world.get::<Pod>(pod)),
+            Member::Endpoint(_, endpoint) if endpoint.ready => None,
+            Member::Endpoint(_, endpoint) => {
+                endpoint.pod.as_ref().and_then(|pod| world.get::<Pod>(pod))
+            }
             Member::Waiting(pod) => Some(*pod),
         };
         pod.is_some_and(|pod| has_problem(pod_state(pod).mark))
@@ -213,8 +220,9 @@ fn selector(service: &Service) -> String {
 fn client(cx: &DiagramContext<'_>, key: &Key, backends: &BTreeMap<Str, Endpoint>) -> Option<Item> {
     let pod = cx.world.get::<Pod>(key)?;
     let mut item = Item { key: client_key(key), kind: Kind::Client, ..of_pod(pod) };
-    let ours = |to: &&Key| backends.values().any(|end| end.pod.as_ref() == Some(to));
+    let ours = |to: &&Key| backends.values().any(|endpoint| endpoint.pod.as_ref() == Some(to));
     let connection = cx.traffic.connection(key).filter(ours);
+
     item.facts.extend(connection.map(|to| fact("connection", to.name.as_str())));
     let requests = cx.traffic.service_requests.of(&cx.about.key);
     let target = requests.and_then(|requests| requests.target(key)).unwrap_or_default().into();
@@ -276,8 +284,9 @@ pub(super) fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
     let first_tcp = ports.find(|port| port.protocol == "TCP");
 
     let mut all = BTreeMap::new();
-    let ends =
-        world.slices_of(key).flat_map(|slice| slice.endpoints.iter().map(move |end| (slice, end)));
+    let ends = world
+        .slices_of(key)
+        .flat_map(|slice| slice.endpoints.iter().map(move |endpoint| (slice, endpoint)));
     for (slice, endpoint) in ends {
         let port = slice.ports.iter().find(|port| {
             let is_tcp = port.protocol.as_deref().is_none_or(|protocol| protocol == "TCP");
@@ -285,10 +294,11 @@ pub(super) fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
         });
         let Some(ip) = endpoint.addresses.first() else { continue };
         let target = endpoint.target_ref.as_ref().filter(|target| target.kind == "Pod");
+
         all.insert(
             ip.clone(),
             Endpoint {
-                pod: target.map(|t| Key::new(key.namespace.clone(), t.name.clone())),
+                pod: target.map(|target| Key::new(key.namespace.clone(), target.name.clone())),
                 port: port.and_then(|port| port.port?.try_into().ok()),
                 ready: endpoint.is_ready(),
                 terminating: endpoint.is_terminating(),
@@ -299,18 +309,20 @@ pub(super) fn backends(world: &World, key: &Key) -> BTreeMap<Str, Endpoint> {
 }
 
 /// Returns the items for an endpoint and its Pod.
-fn endpoint_items(cx: &DiagramContext<'_>, ip: &str, end: &Endpoint) -> Vec<Item> {
+fn endpoint_items(cx: &DiagramContext<'_>, ip: &str, endpoint: &Endpoint) -> Vec<Item> {
     let key = &cx.about.key;
-    let pod = end.pod.as_ref().and_then(|pod| cx.world.get::<Pod>(pod));
-    let backend = end.model(cx, ip);
+    let pod = endpoint.pod.as_ref().and_then(|pod| cx.world.get::<Pod>(pod));
+    let backend = endpoint.model(cx, ip);
     let requests = backend.requests;
     let model = Model::Backend(Box::new(backend));
 
     let parent = service_key(key);
-    let status = match (end.terminating, end.ready) {
-        (true, _) => state(StatusIcon::Terminating, t!("service-view-terminating")),
-        (_, true) => state(StatusIcon::Ready, t!("service-view-ready")),
-        (_, false) => state(StatusIcon::NotReady, t!("service-view-not-ready")),
+    let status = if endpoint.terminating {
+        state(StatusIcon::Terminating, t!("service-view-terminating"))
+    } else if endpoint.ready {
+        state(StatusIcon::Ready, t!("service-view-ready"))
+    } else {
+        state(StatusIcon::NotReady, t!("service-view-not-ready"))
     };
     let mut item = Item {
         parent: Some(parent.clone()),
@@ -318,20 +330,22 @@ fn endpoint_items(cx: &DiagramContext<'_>, ip: &str, end: &Endpoint) -> Vec<Item
         state: status,
         ..plain(&endpoint_key(key, ip), Kind::Endpoint, ip)
     };
+
     let Some(pod) = pod else { return vec![Item { model, ..item }] };
+
     let mut pod = Item { model, parent: Some(parent.clone()), ..of_pod(pod) };
     if requests > 0 {
         pod.facts.push(fact(t!("service-view-requests"), requests.to_string()));
     }
-    if !end.ready {
-        let word = if end.terminating {
+    if !endpoint.ready {
+        let word = if endpoint.terminating {
             t!("service-view-terminating")
         } else {
             t!("service-view-not-ready")
         };
         pod.edges.push(Edge { to: parent, word: word.into(), live: false });
     }
-    item.edges.push(Edge { to: pod.key.clone(), word: String::new(), live: end.ready });
+    item.edges.push(Edge { to: pod.key.clone(), word: String::new(), live: endpoint.ready });
     vec![pod, item]
 }
 
@@ -366,7 +380,7 @@ impl NearMatch<'_> {
 /// Such a Pod belongs to the same workload as the endpoints, has a likely typo in the label's
 /// value, or is named after a Service that has no endpoints. A similar label is no mistake on
 /// another workload's Pod while the Service has endpoints, nor on a Pod of another Service.
-fn near<'a>(
+fn near_matches<'a>(
     world: &'a World,
     service: &Service,
     key: &Key,
@@ -381,7 +395,8 @@ fn near<'a>(
         let pod = Subject { kind: "Pod", key: key.clone() };
         world.controller(&pod).map(|set| world.controller(&set).unwrap_or(set))
     };
-    let backend_workload = backends.values().find_map(|end| end.pod.as_ref()).and_then(workload);
+    let backend_workload =
+        backends.values().find_map(|endpoint| endpoint.pod.as_ref()).and_then(workload);
 
     let mut found = Vec::new();
     for (name, pod) in world.within::<Pod>(&key.namespace).take(SCANNED_MAX) {
@@ -415,14 +430,23 @@ fn near<'a>(
 
 /// Returns whether two strings differ only in one or two adjacent characters, as a typo would.
 pub(super) fn alike(text: &str, other: &str) -> bool {
-    let (a, b): (Vec<char>, Vec<char>) = (text.chars().collect(), other.chars().collect());
-    if a.len().abs_diff(b.len()) > 1 || a.len().min(b.len()) < 2 || a.len() > 63 {
+    /// The most characters of a label's value.
+    const LEN_MAX: usize = 63;
+    const TYPO_LEN_MAX: usize = 2;
+
+    let a: Vec<char> = text.chars().collect();
+    let b: Vec<char> = other.chars().collect();
+    let shorter = a.len().min(b.len());
+    let longer = a.len().max(b.len());
+    if longer - shorter > 1 || shorter < TYPO_LEN_MAX || a.len() > LEN_MAX {
         return false;
     }
-    let start = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
-    let rest = a.len().min(b.len()) - start;
-    let end = a.iter().rev().zip(b.iter().rev()).take(rest).take_while(|(a, b)| a == b).count();
-    a.len().max(b.len()) - start - end <= 2 && start + end > 0
+
+    // The typo is what remains between the common prefix and the common suffix.
+    let prefix = a.iter().zip(&b).take_while(|(a, b)| a == b).count();
+    let from_end = a.iter().rev().zip(b.iter().rev()).take(shorter - prefix);
+    let shared = prefix + from_end.take_while(|(a, b)| a == b).count();
+    shared > 0 && longer - shared <= TYPO_LEN_MAX
 }
 
 /// Returns the item key of a Pod as a client. It differs from the Pod's usual key, because a client
@@ -438,15 +462,19 @@ fn head(
     selector_pairs: &[(&Str, &Str)],
     first: Option<&Pod>,
 ) -> Item {
-    let (key, spec) = (&cx.about.key, &service.spec);
+    let key = &cx.about.key;
+    let spec = &service.spec;
     let problem = verdict.fault();
+
     let mut facts = vec![fact("type", spec.type_.as_str())];
     if !spec.cluster_ip.is_empty() {
         facts.push(fact("clusterIP", spec.cluster_ip.as_str()));
     }
+
     let external_addresses = external_addresses(service);
     let external_facts = external_addresses.iter();
     facts.extend(external_facts.map(|address| fact(t!("service-view-external"), address.as_str())));
+
     let ports: Vec<model::Port> =
         spec.ports.iter().map(|port| port_model(port, first, problem)).collect();
     facts.extend(ports.iter().map(|model::Port { node_port, port, target, .. }| match node_port {
@@ -456,6 +484,7 @@ fn head(
     if !spec.selector.is_empty() {
         facts.push(fact("selector", pairs(spec.selector.iter())));
     }
+
     let has_endpoints = spec.type_ != "ExternalName";
     let model = model::Service {
         type_: spec.type_.to_string(),
@@ -480,15 +509,22 @@ fn port_model(
     first: Option<&Pod>,
     problem: Option<ServiceFault>,
 ) -> model::Port {
-    let target = port.target_port.as_ref().map_or_else(|| port.port.to_string(), |t| t.to_string());
-    let mut declared =
-        first.into_iter().flat_map(|pod| &pod.spec.containers).flat_map(|c| &c.ports);
+    let target = port
+        .target_port
+        .as_ref()
+        .map_or_else(|| port.port.to_string(), |target| target.to_string());
+    let mut declared = first
+        .into_iter()
+        .flat_map(|pod| &pod.spec.containers)
+        .flat_map(|container| &container.ports);
     let named = declared.find(|declared| declared.name == target.as_str());
     let number = named.map(|declared| declared.container_port).or(target.parse().ok());
+
     let is_wrong = match (number, problem) {
         (Some(number), Some(ServiceFault::ClosedPort(closed))) => number == i32::from(closed),
         (number, problem) => number.is_none() && first.is_some() && problem.is_some(),
     };
+
     let target = match named {
         Some(declared) => format!("{target} ({})", declared.container_port),
         None => target,

@@ -1,4 +1,5 @@
-//! The StatefulSet diagram: each ordinal's Pod, PVCs and PVs. A PVC remains when its Pod is deleted.
+//! The StatefulSet diagram: each ordinal's Pod, PVCs and PVs. A PVC remains when its Pod is
+//! deleted.
 
 use std::ops::Range;
 
@@ -69,7 +70,9 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
     truncate(&mut shown, ORDINALS_MAX, has_subject, |(_, replica)| {
         replica.mark().is_some_and(has_problem)
     });
-    let (mut pods, mut claims) = (Overflow::default(), Overflow::default());
+
+    let mut pods = Overflow::default();
+    let mut claims = Overflow::default();
     for (ordinal, replica) in &replicas {
         if shown.binary_search_by_key(&ordinal, |(ordinal, _)| ordinal).is_ok() {
             let own = replica.items(cx, set, &model.domain, &parent).into_iter();
@@ -93,7 +96,8 @@ pub fn draw(cx: &DiagramContext<'_>) -> DiagramContent {
 
 /// Returns the ordinals that have a Pod or a PVC, or whose Pod was deleted moments ago.
 fn replicas<'a>(cx: &DiagramContext<'a>, set: &StatefulSet) -> Replicas<'a> {
-    let (world, key) = (cx.world, &cx.about.key);
+    let world = cx.world;
+    let key = &cx.about.key;
     let ordinal_of =
         |name: &str| name.strip_prefix(key.name.as_str())?.strip_prefix('-')?.parse::<u32>().ok();
 
@@ -114,9 +118,10 @@ fn replicas<'a>(cx: &DiagramContext<'a>, set: &StatefulSet) -> Replicas<'a> {
     }
 
     for (pod, deleted_at) in world.memory.deleted_pods(cx.now, REPLACEMENT_SHOWN) {
-        let mut owners = pod.metadata.owner_references.iter();
-        let is_owned = owners.any(|owner| owner.uid == set.metadata.uid);
-        let Some(ordinal) = ordinal_of(&pod.metadata.name).filter(|_| is_owned) else { continue };
+        if !pod.metadata.owner_references.iter().any(|owner| owner.uid == set.metadata.uid) {
+            continue;
+        }
+        let Some(ordinal) = ordinal_of(&pod.metadata.name) else { continue };
 
         let mark = replicas.get(&ordinal).and_then(Replica::mark);
         let is_starting = matches!(mark, Some(StatusIcon::Creating | StatusIcon::NotReady));
@@ -138,12 +143,15 @@ fn describe(
 
     // Only a headless Service gives each Pod a DNS record.
     let service = cx.world.get::<Service>(&Key::new(namespace.clone(), spec.service_name.clone()));
-    let domain = match service.is_some_and(|service| service.is_headless()) {
-        true => format!(".{}.{namespace}", spec.service_name),
-        false => String::new(),
+    let domain = if service.is_some_and(|service| service.is_headless()) {
+        format!(".{}.{namespace}", spec.service_name)
+    } else {
+        String::new()
     };
 
     let counts = verdict.replicas;
+    let is_updating =
+        verdict.state == WorkloadState::RollingOut || counts.up_to_date < counts.existing;
     let mut model = model::StatefulSet {
         first: spec.ordinals.as_ref().map_or(0, |ordinals| count(ordinals.start)),
         replicas: counts.desired,
@@ -151,9 +159,7 @@ fn describe(
         parallel: spec.pod_management_policy == "Parallel",
         domain,
         templates: spec.volume_claim_templates.len() as u32,
-        updated: (verdict.state == WorkloadState::RollingOut
-            || counts.up_to_date < counts.existing)
-            .then_some(counts.up_to_date),
+        updated: is_updating.then_some(counts.up_to_date),
         replacements: Vec::new(),
         selector: selector_text(Some(&spec.selector)),
     };
@@ -267,20 +273,21 @@ fn awaited_ordinal(
     model: &model::StatefulSet,
     replicas: &Replicas<'_>,
 ) -> Option<String> {
-    let state = |n: u32| Some(PodState::of(replicas.get(&n)?.pod?));
-    let n = desired(model).find(|n| state(*n) != Some(PodState::Ready))?;
-    if state(n)? == PodState::Terminating {
-        return Some(t!("summary-statefulset-terminating", name, n));
+    let state = |ordinal: u32| Some(PodState::of(replicas.get(&ordinal)?.pod?));
+    let ordinal = desired(model).find(|ordinal| state(*ordinal) != Some(PodState::Ready))?;
+    if state(ordinal)? == PodState::Terminating {
+        return Some(t!("summary-statefulset-terminating", name, n = ordinal));
     }
 
-    if let Some(replacement) = model.replacements.iter().find(|it| it.ordinal == n) {
+    if let Some(replacement) = model.replacements.iter().find(|it| it.ordinal == ordinal) {
         let kept = if replacement.kept == Kept::Name { "name" } else { "claims" };
-        return Some(t!("summary-statefulset-recreated", name, n, kept));
+        return Some(t!("summary-statefulset-recreated", name, n = ordinal, kept));
     }
 
-    let mut later = n.saturating_add(1)..desired(model).end;
-    let blocks_others = !model.parallel && !later.is_empty() && later.all(|n| state(n).is_none());
-    blocks_others.then(|| t!("summary-statefulset-blocking", name, n))
+    let mut later = ordinal.saturating_add(1)..desired(model).end;
+    let blocks_others =
+        !model.parallel && !later.is_empty() && later.all(|ordinal| state(ordinal).is_none());
+    blocks_others.then(|| t!("summary-statefulset-blocking", name, n = ordinal))
 }
 
 /// Describes the first PVC that has outlived its ordinal.
@@ -289,18 +296,20 @@ fn retained_claim(
     model: &model::StatefulSet,
     replicas: &Replicas<'_>,
 ) -> Option<String> {
-    let (n, _) = replicas.range(desired(model).end..).find(|(_, replica)| {
+    let (ordinal, _) = replicas.range(desired(model).end..).find(|(_, replica)| {
         let mut claims = replica.claims.iter();
         replica.pod.is_none() && claims.any(|(_, it)| it.metadata.deletion_timestamp.is_none())
     })?;
-    Some(t!("summary-statefulset-retained", name, n))
+    Some(t!("summary-statefulset-retained", name, n = ordinal))
 }
 
 /// Says what each Pod has of its own, if each has all of its PVCs.
 fn identities(model: &model::StatefulSet, replicas: &Replicas<'_>) -> Option<String> {
-    let has_claims =
-        |n: u32| replicas.get(&n).is_some_and(|it| it.claims.len() as u32 == model.templates);
-    let (desired_count, claims) = (model.replicas, model.templates);
+    let has_claims = |ordinal: u32| {
+        replicas.get(&ordinal).is_some_and(|it| it.claims.len() as u32 == model.templates)
+    };
+    let desired_count = model.replicas;
+    let claims = model.templates;
     desired(model)
         .all(has_claims)
         .then(|| t!("summary-statefulset-complete", desired = desired_count, claims))

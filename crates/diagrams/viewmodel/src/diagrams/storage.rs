@@ -1,5 +1,5 @@
-//! The Storage diagram: one PersistentVolumeClaim with its Pod, PersistentVolume and disk, beside the
-//! other claims and volumes and the StorageClasses.
+//! The Storage diagram: one PersistentVolumeClaim with its Pod, PersistentVolume and disk, beside
+//! the other claims and volumes and the StorageClasses.
 
 mod chain;
 mod focus;
@@ -186,7 +186,8 @@ pub fn claim_item(
     }
 
     let modes: Vec<&str> = item.tags.iter().map(|tag| tag.value.as_str()).collect();
-    let (request, modes) = (requested_size(claim), modes.join(", "));
+    let request = requested_size(claim);
+    let modes = modes.join(", ");
     item.model = Model::Claim(Box::new(model::Claim { request, modes, users: users as u32 }));
     item
 }
@@ -223,7 +224,8 @@ fn verdict(world: &World, users: &Users<'_>, claim: &PersistentVolumeClaim) -> C
     ClaimVerdict::of(world, claim, pods.map_or(&[], Vec::as_slice))
 }
 
-/// Returns the badge of a PVC that `users` Pods mount, with a note that explains why it isn't bound.
+/// Returns the badge of a PVC that `users` Pods mount, with a note that explains why it isn't
+/// bound.
 fn status(claim: &PersistentVolumeClaim, claim_state: &ClaimState, users: usize) -> State {
     let name = claim.class_name();
     let (mark, word, note) = match claim_state {
@@ -316,15 +318,10 @@ fn class_item(key: &Key, class: &StorageClass) -> Item {
         reclaim_policy: class.reclaim_policy.as_deref().unwrap_or("Delete").into(),
     };
     let mut item = of_object(class, key);
+    let summary =
+        if model.is_default { t!("storage-view-default-class") } else { t!("storage-view-class") };
     item.facts = vec![
-        fact(
-            "summary",
-            if is_default(class) {
-                t!("storage-view-default-class")
-            } else {
-                t!("storage-view-class")
-            },
-        ),
+        fact("summary", summary),
         fact("volumeBindingMode", model.binding_mode.as_str()),
         fact("reclaimPolicy", model.reclaim_policy.as_str()),
     ];

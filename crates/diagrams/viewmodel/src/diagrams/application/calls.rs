@@ -24,6 +24,10 @@ use crate::item::{fact, state};
 
 /// How long a failed request marks its call as failing, if no cause is found.
 const FAILURE_SHOWN_FOR: Duration = Duration::secs(5);
+/// Two names differ by one typing error if they have this many letters in common at their ends,
+/// and no more than `TYPO_LEN_MAX` in between, as when two letters are swapped.
+const TYPO_SHARED_MIN: usize = 3;
+const TYPO_LEN_MAX: usize = 2;
 
 /// An edge between two nodes.
 pub struct Edge {
@@ -47,9 +51,17 @@ pub struct Edge {
 impl Edge {
     /// Creates an edge from a Service to a workload that it selects, or from a Gateway to a route.
     pub fn structural(from: usize, to: usize) -> Edge {
-        let (status, address) = (CallStatus::Ok, String::new());
-        let (service, source, observed, denied_by, probe) = Default::default();
-        Edge { from, to, status, service, address, source, observed, denied_by, probe }
+        Edge {
+            from,
+            to,
+            status: CallStatus::Ok,
+            service: None,
+            address: String::new(),
+            source: None,
+            observed: None,
+            denied_by: None,
+            probe: None,
+        }
     }
 }
 
@@ -92,10 +104,12 @@ impl Graph<'_> {
             }
         }
         self.add_observed(references);
+
         let probed: Vec<&Probe> = self.edges.iter().filter_map(|it| it.probe.as_ref()).collect();
         let verdicts = probes.check(self.cx, &probed);
         for (edge, verdict) in self.edges.iter_mut().filter(|it| it.probe.is_some()).zip(verdicts) {
-            (edge.status, edge.denied_by) = (edge.status.max(verdict.status), verdict.denied_by);
+            edge.status = edge.status.max(verdict.status);
+            edge.denied_by = verdict.denied_by;
         }
     }
 
@@ -104,7 +118,7 @@ impl Graph<'_> {
         let namespace = &self.workloads[from].id.key.namespace;
         let (keys, is_internal) = addresses::candidates(&address.host, namespace);
         let port = address.port.map_or(Port::Any, Port::Number);
-        let counts = |key: &Key| match self.services.get(key) {
+        let is_meant = |key: &Key| match self.services.get(key) {
             // An address of the workload's own Service is its identity or its peers.
             Some(backend) if backend.workloads.contains(&from) => false,
             Some(backend) if address.evidence == Evidence::Port => {
@@ -117,7 +131,8 @@ impl Graph<'_> {
             }
             None => is_internal && address.evidence == Evidence::Certain,
         };
-        let service = keys.into_iter().find(counts)?;
+        let service = keys.into_iter().find(is_meant)?;
+
         let is_needed = self.services.contains_key(&service)
             || self.has_workload(&service)
             || self.was_deleted(&service)
@@ -139,15 +154,12 @@ impl Graph<'_> {
     /// name in another namespace.
     fn is_misspelled(&self, missing: &Key) -> bool {
         self.services.keys().any(|key| {
-            let (a, b) = (key.name.as_bytes(), missing.name.as_bytes());
-            let prefix = a.iter().zip(b).take_while(|(x, y)| x == y).count();
-            let rest = a[prefix..].iter().rev().zip(b[prefix..].iter().rev());
-            let same = prefix + rest.take_while(|(x, y)| x == y).count();
-            let is_near = same >= 3 && a.len().max(b.len()) - same <= 2;
-            a == b || is_near && key.namespace == missing.namespace
+            key.name == missing.name
+                || key.namespace == missing.namespace && is_typo(&key.name, &missing.name)
         })
     }
 
+    /// Adds an edge for each call that was recently observed.
     fn add_observed(&mut self, references: &[Rc<References>]) {
         let unresolved = self.edges.iter().filter(|edge| edge.status == CallStatus::Unresolved);
         let unresolved: Vec<(usize, usize)> = unresolved.map(|edge| (edge.from, edge.to)).collect();
@@ -160,6 +172,7 @@ impl Graph<'_> {
             if self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to))) {
                 continue;
             }
+
             let first = self.edges.len();
             if target.kind == "Service" {
                 let port = seen.port.map_or(Port::Any, Port::Number);
@@ -170,6 +183,7 @@ impl Graph<'_> {
                 let address = target.key.name.to_string();
                 self.edges.push(Edge { address, probe, ..Edge::structural(from, to) });
             }
+
             let Some(edge) = self.edges.get_mut(first) else { continue };
             edge.observed = Some(*seen);
             if edge.status == CallStatus::MissingService {
@@ -177,6 +191,7 @@ impl Graph<'_> {
                 edge.source =
                     references.get(from).and_then(|it| it.setting_for(&target.key, namespace));
             }
+
             let has_just_failed = seen.failed && self.cx.now.since(seen.last) < FAILURE_SHOWN_FOR;
             if has_just_failed && edge.status == CallStatus::Ok {
                 edge.status = CallStatus::RequestFailed;
@@ -204,10 +219,12 @@ impl Graph<'_> {
                 let is_wrong = used.is_none() && is_proxied;
                 let is_closed = !matches!(port, Port::Any)
                     && used.is_some_and(|declared| backend.health.refuses(&declared.name));
-                let status = match (is_wrong, is_closed) {
-                    (true, _) => CallStatus::WrongPort,
-                    (_, true) => CallStatus::WrongTargetPort,
-                    _ => backend.status,
+                let status = if is_wrong {
+                    CallStatus::WrongPort
+                } else if is_closed {
+                    CallStatus::WrongTargetPort
+                } else {
+                    backend.status
                 };
 
                 let probe = used.and_then(|declared| self.probe_service(from, backend, declared));
@@ -239,15 +256,18 @@ impl Graph<'_> {
         if let Some(at) = self.index.get(&("Service", service.clone())) {
             return *at;
         }
+
         let namespace = self.nodes[caller].item.namespace.clone();
         let id = Subject { kind: "Service", key: service.clone() };
         let node = self.add(&id, Role::Missing, state(StatusIcon::Off, t!("map-missing-service")));
         if namespace != node.item.namespace {
-            (node.item.name, node.item.namespace) = (service.to_string(), namespace);
+            node.item.name = service.to_string();
+            node.item.namespace = namespace;
         }
         self.nodes.len() - 1
     }
 
+    /// Like [`Self::probe`], to the first workload behind a Service that has a ready Pod.
     fn probe_service(
         &self,
         from: usize,
@@ -273,15 +293,16 @@ impl Graph<'_> {
         if !has_policy(from) && !has_policy(to) {
             return None;
         }
-        let ip = |pod: &Pod| pod.status.pod_ip.parse::<IpAddr>().ok();
-        let ip_of = |at: usize| {
-            let workload = self.workloads.get(at)?;
-            let pods = workload.sample.iter().filter(|_| workload.census.live() > 0);
-            let mut pods = workload.ready_pod.into_iter().chain(pods.map(|(_, key)| *key));
-            pods.find_map(|key| ip(world.get(key)?))
+
+        let ip_of = |index: usize| {
+            let workload = self.workloads.get(index)?;
+            let sample = if workload.census.live() > 0 { &workload.sample[..] } else { &[] };
+            let mut pods = workload.ready_pod.into_iter().chain(sample.iter().map(|(_, key)| *key));
+            pods.find_map(|key| pod_ip(world.get(key)?))
         };
+
         let from = match self.nodes[from].card.kind.as_str() {
-            "Ingress" => world.within::<Pod>(ADDON).find_map(|(_, pod)| ip(pod))?,
+            "Ingress" => world.within::<Pod>(ADDON).find_map(|(_, pod)| pod_ip(pod))?,
             _ => ip_of(from)?,
         };
         Some(Probe { from, to: ip_of(to)?, port, is_udp: false, name: None })
@@ -309,20 +330,35 @@ impl Graph<'_> {
         edges.retain(|edge| edge.from != edge.to);
         base::sort::by_key(&mut edges, |it| (it.from, it.to, std::cmp::Reverse(it.status)));
         edges.dedup_by_key(|edge| (edge.from, edge.to));
+
         for calls in edges.chunk_by(|a, b| a.from == b.from) {
             for edge in calls {
                 let target = &nodes[edge.to].item;
-                let (namespace, name) = (target.namespace.clone(), target.name.clone());
+                let namespace = target.namespace.clone();
+                let name = target.name.clone();
                 let call = Call { to: target.key.clone(), namespace, name, status: edge.status };
                 let text = describe(edge, &target.name);
                 nodes[edge.from].card.calls.push(call);
                 nodes[edge.from].item.facts.push(fact(t!("map-fact-calls"), text));
             }
+
             let failing = calls.iter().filter(|edge| edge.status.is_failing());
             nodes[calls[0].from].failing_calls = failing.count();
         }
         nodes
     }
+}
+
+fn pod_ip(pod: &Pod) -> Option<IpAddr> {
+    pod.status.pod_ip.parse().ok()
+}
+
+/// Returns whether two names are the same apart from a few adjacent letters.
+fn is_typo(a: &str, b: &str) -> bool {
+    let prefix = a.bytes().zip(b.bytes()).take_while(|(x, y)| x == y).count();
+    let from_end = a.bytes().skip(prefix).rev().zip(b.bytes().skip(prefix).rev());
+    let shared = prefix + from_end.take_while(|(x, y)| x == y).count();
+    shared >= TYPO_SHARED_MIN && a.len().max(b.len()) - shared <= TYPO_LEN_MAX
 }
 
 /// Describes a call for tooltips and the table: its address, origin and problem.

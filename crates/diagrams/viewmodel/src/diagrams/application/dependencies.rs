@@ -16,7 +16,8 @@ use crate::world::{ChangedObject, World};
 const PODS_MAX: usize = 5_000;
 /// An address that isn't configured is a dependency once it has been called for this long.
 const CALLED_FOR: Duration = Duration::secs(3);
-/// It stops being one once its next request is this late. A client that backs off doubles its pause.
+/// It stops being one once its next request is this late. A client that backs off doubles its
+/// pause.
 const IDLE_FOR: Duration = Duration::secs(15);
 
 /// Finds the dependencies of all workloads outside the system namespaces.
@@ -32,10 +33,12 @@ impl DependencyTracker {
     /// Builds the call graph. Returns its calls to Services, and its number of cards and edges.
     pub fn find(&mut self, cx: &DiagramContext<'_>) -> (Vec<Call>, usize) {
         let Application { pods, references, probes, .. } = &mut self.0;
-        match cx.world.count("Pod") {
-            0..=PODS_MAX => pods.update(cx.world),
-            _ => *pods = PodIndex::default(),
+        if cx.world.count("Pod") <= PODS_MAX {
+            pods.update(cx.world);
+        } else {
+            *pods = PodIndex::default();
         }
+
         let includes = |namespace: &str| !is_system(namespace);
         let workloads = workloads::all(cx.world, pods, &includes);
         let references = references.of_all(cx.world, &workloads);
@@ -43,12 +46,16 @@ impl DependencyTracker {
 
         let mut calls = Vec::new();
         for edge in &graph.edges {
-            let is_passing = edge.observed.is_some_and(|seen| {
+            let is_transient = edge.observed.is_some_and(|seen| {
                 let is_idle = cx.now.since(seen.last) >= seen.pause + seen.pause + IDLE_FOR;
                 edge.source.is_none() && (seen.last.since(seen.first) < CALLED_FOR || is_idle)
             });
+            if is_transient {
+                continue;
+            }
+
             let id = &graph.nodes[edge.from].id;
-            let caller = cx.world.object(id.kind, &id.key).filter(|_| !is_passing);
+            let caller = cx.world.object(id.kind, &id.key);
             let (Some(caller), Some(service)) = (caller, &edge.service) else { continue };
             calls.push(Call {
                 caller: caller.clone(),

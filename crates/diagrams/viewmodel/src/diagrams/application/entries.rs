@@ -20,18 +20,19 @@ const HOSTS_MAX: usize = 3;
 impl Graph<'_> {
     /// Adds the entry points, with edges to their backends. The Services must be added first.
     pub fn add_entries(&mut self) {
-        let (world, includes) = (self.cx.world, self.includes);
-        let of = |kind| world.all_of(kind).filter(move |(key, _)| includes(&key.namespace));
-        for (key, object) in of("Ingress") {
+        let world = self.cx.world;
+        let includes = self.includes;
+        let objects_of = |kind| world.all_of(kind).filter(move |(key, _)| includes(&key.namespace));
+        for (key, object) in objects_of("Ingress") {
             self.add_ingress(key, object);
         }
-        for (key, gateway) in of("Gateway") {
+        for (key, gateway) in objects_of("Gateway") {
             let listeners = list(field(gateway, "spec"), "listeners").iter();
             let hosts = listeners.filter_map(|listener| text(listener, "hostname")).collect();
             let has_address = !list(field(gateway, "status"), "addresses").is_empty();
             self.add_entry("Gateway", key, hosts, self.address_state(gateway, has_address));
         }
-        for (key, route) in of("HTTPRoute") {
+        for (key, route) in objects_of("HTTPRoute") {
             self.add_route(key, route);
         }
     }
@@ -42,6 +43,7 @@ impl Graph<'_> {
         let hosts = rules.iter().map(|rule| rule.host.as_str()).filter(|host| !host.is_empty());
         let status = self.address_state(object, !ingress.status.load_balancer.ingress.is_empty());
         let from = self.add_entry("Ingress", key, hosts.collect(), status);
+
         let paths = rules.iter().flat_map(|rule| &rule.http).flat_map(|http| &http.paths);
         let backends =
             paths.map(|path| &path.backend).chain(ingress.spec.default_backend.as_deref());
@@ -98,15 +100,16 @@ impl Graph<'_> {
 
     /// Returns the status of an Ingress or Gateway, which gets an address from its controller.
     fn address_state(&self, object: &Object, has_address: bool) -> State {
-        match has_address {
-            true => state(StatusIcon::Plain, ""),
-            false if age(object, self.cx.now) < NEW_FOR => {
-                state(StatusIcon::Creating, t!("map-no-address"))
-            }
-            false => state(StatusIcon::Pending, t!("map-no-address")),
+        if has_address {
+            state(StatusIcon::Plain, "")
+        } else if age(object, self.cx.now) < NEW_FOR {
+            state(StatusIcon::Creating, t!("map-no-address"))
+        } else {
+            state(StatusIcon::Pending, t!("map-no-address"))
         }
     }
 
+    /// Adds the card of an entry point, and returns its node.
     fn add_entry(
         &mut self,
         kind: &'static str,
@@ -117,7 +120,12 @@ impl Graph<'_> {
         base::sort::naturally(&mut hosts);
         hosts.dedup();
         let node = self.add(&Subject { kind, key: key.clone() }, Role::Entry, status);
-        node.item.facts.extend((!hosts.is_empty()).then(|| fact("HOSTS", hosts.join(", "))));
+
+        if !hosts.is_empty() {
+            node.item.facts.push(fact("HOSTS", hosts.join(", ")));
+        }
+
+        // If there are too many hosts, the last line counts the rest.
         let shown = if hosts.len() > HOSTS_MAX { HOSTS_MAX - 1 } else { hosts.len() };
         node.card.lines.extend(hosts[..shown].iter().map(|host| (*host).to_owned()));
         if hosts.len() > shown {
@@ -133,10 +141,10 @@ fn field<'a>(object: &'a Object, name: &str) -> &'a Json {
     object.custom().and_then(|custom| custom.get(name)).unwrap_or(&NULL)
 }
 
-fn text<'a>(of: &'a Json, name: &str) -> Option<&'a str> {
-    of.get(name)?.as_str()
+fn text<'a>(json: &'a Json, name: &str) -> Option<&'a str> {
+    json.get(name)?.as_str()
 }
 
-fn list<'a>(of: &'a Json, name: &str) -> &'a [Json] {
-    of.get(name).map_or(&[], Json::items)
+fn list<'a>(json: &'a Json, name: &str) -> &'a [Json] {
+    json.get(name).map_or(&[], Json::items)
 }

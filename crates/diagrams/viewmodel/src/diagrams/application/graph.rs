@@ -88,7 +88,7 @@ impl<'a> Graph<'a> {
             index: Default::default(),
         };
 
-        for (at, workload) in workloads.iter().enumerate() {
+        for (index, workload) in workloads.iter().enumerate() {
             let verdict = verdict::Workload::of(cx.world, workload.object, cx.now);
             let status = workload.state(cx.world, verdict.as_ref());
             let counts_pods =
@@ -96,7 +96,7 @@ impl<'a> Graph<'a> {
             let ready = workload.census.ready();
 
             let node = graph.add(&workload.id, Role::Workload, status);
-            node.workload = Some(at);
+            node.workload = Some(index);
             node.census = workload.census;
             node.expected_pods = workload.expected_pods(cx.world, verdict.as_ref());
             node.card.desired = workload.desired;
@@ -240,6 +240,7 @@ fn claims_of_replicas(world: &World, workload: &Workload<'_>) -> Vec<Str> {
     let Key { namespace, name } = &workload.id.key;
     let first = set.spec.ordinals.as_ref().map_or(0, |ordinals| ordinals.start.max(0) as u32);
     let ordinals = (first..).take((workload.desired as usize).min(CHIPS_MAX));
+
     let names = ordinals.flat_map(|ordinal| {
         let templates = set.spec.volume_claim_templates.iter();
         templates.map(move |claim| Str::from(format!("{}-{name}-{ordinal}", claim.metadata.name)))

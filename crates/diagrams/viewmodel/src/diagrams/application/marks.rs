@@ -1,4 +1,5 @@
-//! Marks the cards and Services of the map with the problems that Problems lists, and with no others.
+//! Marks the cards and Services of the map with the problems that Problems lists, and with no
+//! others.
 
 use base::BTreeSet;
 use diagnosis::problems::{Problem, Symptom};
@@ -20,24 +21,25 @@ pub fn apply(problems: &ProblemIndex, nodes: &mut [Node]) {
     }
 
     for node in nodes.iter_mut().filter(|node| node.card.role != Role::Missing) {
-        let mut of_service = None;
+        let mut service_problem = None;
         for service in node.children.iter_mut().filter(|child| child.kind == Kind::Service) {
-            of_service = mark_service(problems, service).or(of_service);
+            service_problem = mark_service(problems, service).or(service_problem);
         }
 
         // A problem that has no card, such as a node's, shows on the cards that it affects.
         let involved = problems.of(&node.item.key).map(|(how, rank)| (how, &problems.all()[rank]));
-        let (own, of_callees): (Vec<_>, Vec<_>) = involved.partition(|(how, problem)| {
+        let (own, callee_problems): (Vec<_>, Vec<_>) = involved.partition(|(how, problem)| {
             *how == Involvement::Target || !drawn.contains(&target_key(&problem.target))
         });
         let own = own.into_iter().min_by_key(|(how, _)| *how).map(|(_, problem)| problem);
-        if own.is_none() && of_callees.is_empty() {
+        if own.is_none() && callee_problems.is_empty() {
             calm(&mut node.item);
         }
 
-        node.card.problem = own.map(|problem| card_problem(node, problem)).or(of_service);
-        if node.card.problem.is_none() && !of_callees.is_empty() && node.failing_calls > 0 {
-            let (failing, total) = (node.failing_calls, node.card.calls.len());
+        node.card.problem = own.map(|problem| card_problem(node, problem)).or(service_problem);
+        if node.card.problem.is_none() && !callee_problems.is_empty() && node.failing_calls > 0 {
+            let failing = node.failing_calls;
+            let total = node.card.calls.len();
             let text = t!("map-calls-failing", failing, total);
             node.card.problem = Some(CardProblem { text, source: ProblemSource::Callee });
         }

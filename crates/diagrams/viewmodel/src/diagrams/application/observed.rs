@@ -22,6 +22,7 @@ const CALLS_MAX: usize = 4_096;
 pub struct ObservedCalls {
     /// Each call's requests, and the Pod that sent the latest one.
     calls: BTreeMap<(Subject, Subject), (Observation, Key)>,
+    /// When expired calls were last dropped.
     swept: Option<Instant>,
 }
 
@@ -62,18 +63,19 @@ impl ObservedCalls {
         };
         let service = service.map(|key| Subject { kind: "Service", key });
         let Some(target) = service.or_else(pod) else { return };
+
         let call = (workloads::of_pod(world, from), target);
         let earlier = self.calls.get(&call).map(|(seen, _)| *seen);
         if earlier.is_none() && self.calls.len() >= CALLS_MAX {
             return;
         }
-        let failed = !trace.succeeded();
+
         let seen = Observation {
             first: earlier.map_or(now, |seen| seen.first),
             last: now,
             pause: earlier.map_or(Duration::ZERO, |seen| seen.pause.max(now.since(seen.last))),
             port: port(trace),
-            failed,
+            failed: !trace.succeeded(),
         };
         self.calls.insert(call, (seen, from.clone()));
     }
@@ -128,6 +130,7 @@ fn named_service(world: &World, from: &Key, trace: &Trace) -> Option<Key> {
         Outcome::Unresolved { name, why, .. } => (name, *why == NoAddress::NoSuchHost),
         _ => (resolved?, false),
     };
+
     let (keys, is_internal) = addresses::candidates(name, &from.namespace);
     let exists = |key: &Key| world.object("Service", key).is_some();
     keys.into_iter().find(|key| exists(key) || is_internal && is_unknown)
@@ -138,6 +141,7 @@ fn port(trace: &Trace) -> Option<u16> {
     if matches!(trace.outcome, Outcome::Unresolved { .. }) {
         return None;
     }
+    // Skip the hops of the DNS lookup, which has a port of its own.
     let lookup = trace.hops.iter().rposition(|hop| matches!(hop.what, HopKind::Resolve { .. }));
     trace.hops[lookup.map_or(0, |at| at + 1)..].iter().find_map(|hop| match &hop.what {
         HopKind::Tables { to, .. } | HopKind::Nowhere { to } => Some(to.port()),

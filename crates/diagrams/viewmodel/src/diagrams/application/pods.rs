@@ -13,7 +13,8 @@ use crate::world::World;
 /// The kinds that control Pods directly.
 const CONTROLLERS: [&str; 4] = ["ReplicaSet", "StatefulSet", "DaemonSet", "Job"];
 
-/// Returns the icon and the legend's word for a Pod. One that the scheduler hasn't tried yet is starting.
+/// Returns the icon and the legend's word for a Pod. One that the scheduler hasn't tried yet is
+/// starting.
 pub fn look(state: PodState) -> (StatusIcon, &'static str) {
     let word = match state {
         PodState::NotObserved | PodState::Creating => {
@@ -57,6 +58,7 @@ pub struct Group {
 pub struct PodIndex {
     /// The groups. Standalone Pods are under a subject with an empty kind and name.
     pub groups: BTreeMap<Subject, Group>,
+    /// The group and state under which each Pod is counted.
     known: HashMap<Key, (Subject, PodState)>,
     changed: HashSet<Key>,
     is_filled: bool,
@@ -72,17 +74,22 @@ impl PodIndex {
 
     /// Indexes the Pods that changed since the last call, or all of them on the first call.
     pub fn update(&mut self, world: &World) {
-        if !std::mem::replace(&mut self.is_filled, true) {
+        if !self.is_filled {
+            self.is_filled = true;
             self.changed.extend(world.keys("Pod").cloned());
         }
+
         for key in std::mem::take(&mut self.changed) {
             self.remove(&key);
             let Some(pod) = world.get::<Pod>(&key) else { continue };
+
             let controller = world.controller(&Subject { kind: "Pod", key: key.clone() });
             let owner = controller
                 .filter(|owner| CONTROLLERS.contains(&owner.kind))
                 .unwrap_or_else(|| Subject { kind: "", key: Key::new(key.namespace.clone(), "") });
-            let (group, state) = (self.groups.entry(owner.clone()).or_default(), PodState::of(pod));
+
+            let group = self.groups.entry(owner.clone()).or_default();
+            let state = PodState::of(pod);
             group.census.add(state);
             group.members.insert((state, key.clone()));
             self.known.insert(key, (owner, state));

@@ -47,6 +47,7 @@ impl PolicyProbes {
 
         let unchecked: Vec<&Probe> =
             probes.iter().copied().filter(|probe| !self.verdicts.contains_key(probe)).collect();
+        // Each probe connects by IP address and then, if it has a name, by that name too.
         let mut calls = Vec::new();
         for probe in &unchecked {
             let protocol = if probe.is_udp { Protocol::Udp } else { Protocol::Tcp };

@@ -67,19 +67,25 @@ impl ReferenceCache {
     /// Returns the references of each workload, and forgets all other workloads.
     pub fn of_all(&mut self, world: &World, workloads: &[Workload<'_>]) -> Vec<Rc<References>> {
         let mut before = std::mem::take(&mut self.0);
-        let of = |workload: &Workload<'_>| {
-            let (key, meta) = (workload.id.key.clone(), workload.object.meta());
-            let version = Version { key, uid: meta.uid.clone(), generation: meta.generation };
+        let mut all = Vec::with_capacity(workloads.len());
+        for workload in workloads {
+            let meta = workload.object.meta();
+            let version = Version {
+                key: workload.id.key.clone(),
+                uid: meta.uid.clone(),
+                generation: meta.generation,
+            };
             let references = before.remove(&version).unwrap_or_else(|| {
                 Rc::new(References::of(world, &version.key.namespace, workload.spec))
             });
             self.0.insert(version, references.clone());
-            references
-        };
-        workloads.iter().map(of).collect()
+            all.push(references);
+        }
+        all
     }
 }
 
+/// Collects the references of one Pod template.
 struct Scan<'a> {
     world: &'a World,
     namespace: &'a Str,
@@ -88,7 +94,10 @@ struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     fn pod(&mut self, spec: &PodSpec) {
-        spec.containers.iter().chain(&spec.init_containers).for_each(|it| self.container(it));
+        for it in spec.containers.iter().chain(&spec.init_containers) {
+            self.container(it);
+        }
+
         for volume in &spec.volumes {
             if let Some(source) = &volume.config_map {
                 self.files("ConfigMap", &source.name, source.optional);
@@ -123,6 +132,7 @@ impl<'a> Scan<'a> {
                 }
             }
         }
+
         for variable in &container.env {
             let from = variable.value_from.as_deref();
             let map = from.and_then(|from| from.config_map_key_ref.as_ref());
@@ -135,6 +145,7 @@ impl<'a> Scan<'a> {
             let value = value.map_or(variable.value.as_str(), |(_, value)| value);
             addresses::find(&variable.name, value, &variable.name, &mut self.found.addresses);
         }
+
         let words = container.command.iter().chain(&container.args).map(Str::as_str);
         let line = words.collect::<Vec<_>>().join(" ");
         addresses::find("", &line, &base::lit!("command"), &mut self.found.addresses);
@@ -164,13 +175,14 @@ impl<'a> Scan<'a> {
             Some(used) => used.is_optional &= is_optional,
             None => self.found.uses.push(Use { kind, name: name.clone(), is_optional }),
         }
+
         let object = self.world.object(kind, &Key::new(self.namespace.clone(), name.clone()));
-        let map = object.and_then(|it| it.get::<ConfigMap>()).into_iter();
-        let secret = object.and_then(|it| it.get::<Secret>()).into_iter();
-        let plain = map.flat_map(|it| it.data.iter()).map(|(key, value)| (key, value.as_str()));
-        let decoded = secret.flat_map(|it| it.data.iter());
-        let decoded =
-            decoded.filter_map(|(key, value)| Some((key, str::from_utf8(&value.0).ok()?)));
-        plain.chain(decoded).collect()
+        let Some(object) = object else { return Vec::new() };
+        if let Some(map) = object.get::<ConfigMap>() {
+            return map.data.iter().map(|(key, value)| (key, value.as_str())).collect();
+        }
+        let Some(secret) = object.get::<Secret>() else { return Vec::new() };
+        let entries = secret.data.iter();
+        entries.filter_map(|(key, value)| Some((key, str::from_utf8(&value.0).ok()?))).collect()
     }
 }

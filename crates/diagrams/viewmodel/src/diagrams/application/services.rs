@@ -45,6 +45,7 @@ impl<'a> Graph<'a> {
                 by_label.entry([&workload.id.key.namespace, name, value]).or_default().push(at);
             }
         }
+
         for (key, service) in self.cx.world.all::<Service>() {
             let is_api_server = key.namespace == "default" && key.name == "kubernetes";
             if (self.includes)(&key.namespace) && !is_api_server {
@@ -69,12 +70,16 @@ impl<'a> Graph<'a> {
         if !service.has_pod_selector() {
             return Vec::new();
         }
+
+        // Only the workloads with the selector's rarest label need to be checked.
         let with_label = selector.iter().map(|(name, value)| {
             by_label.get(&[&key.namespace, name, value]).map_or(&[][..], Vec::as_slice)
         });
         let fewest = with_label.min_by_key(|workloads| workloads.len()).unwrap_or_default();
         let matches = |at: &usize| service.selects(&self.workloads[*at].pod_metadata.labels);
         let mut found: Vec<usize> = fewest.iter().copied().filter(matches).collect();
+
+        // A Pod can have labels that its template lacks.
         if found.is_empty() {
             let endpoints = self.cx.world.slices_of(key).flat_map(|slice| &slice.endpoints);
             for target in endpoints.take(ENDPOINTS_MAX).filter_map(|end| end.target_ref.as_ref()) {
@@ -83,6 +88,8 @@ impl<'a> Graph<'a> {
                 found.extend(node.filter(|node| !found.contains(node)));
             }
         }
+
+        // A Service can select one member of a StatefulSet, which may not exist at the moment.
         if found.is_empty() {
             let mut sets = self.cx.world.within::<StatefulSet>(&key.namespace);
             if let Some((set, _)) = sets.find(|(_, set)| diagnosis::selects_member(service, set)) {
@@ -92,6 +99,7 @@ impl<'a> Graph<'a> {
         found
     }
 
+    /// Returns the status of a call to a Service, and of the Service's item.
     fn status(
         &self,
         service: &Service,
@@ -136,6 +144,7 @@ impl<'a> Graph<'a> {
         let ports = service.spec.ports.iter().map(|port| format!(":{}", port.port));
         let ports = ports.collect::<Vec<_>>().join(" ");
         let facts = vec![fact(&service.spec.type_, ports.as_str())];
+
         if let [only] = *selected {
             let node = &mut self.nodes[only];
             node.children.push(Item {
@@ -147,6 +156,7 @@ impl<'a> Graph<'a> {
             });
             return only;
         }
+
         let from = self.nodes.len();
         let node = self.add(&Subject { kind: "Service", key: key.clone() }, Role::Service, status);
         node.item.facts = facts;

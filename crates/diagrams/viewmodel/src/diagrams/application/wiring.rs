@@ -1,4 +1,5 @@
-//! Connects the objects of a small application, for the map's largest level and the Namespace diagram.
+//! Connects the objects of a small application, for the map's largest level and the Namespace
+//! diagram.
 
 use std::rc::Rc;
 
@@ -52,8 +53,8 @@ impl Application {
 }
 
 impl Graph<'_> {
-    /// Returns the subject's namespace, or else the one with the most cards, if the others are small
-    /// enough to fold.
+    /// Returns the subject's namespace, or else the one with the most cards, if the others are
+    /// small enough to fold.
     pub fn main_namespace(&self) -> Option<&str> {
         if self.nodes.len() > CARDS_MAX {
             return None;
@@ -82,8 +83,9 @@ impl Graph<'_> {
                 wiring.add(&service_key(key), to, WireKind::Selector, backend.status);
             }
         }
-        for (node, at) in workloads() {
-            for chip in node.chips(self.cx.world, &self.workloads[at], &references[at]) {
+
+        for (node, index) in workloads() {
+            for chip in node.chips(self.cx.world, &self.workloads[index], &references[index]) {
                 wiring.add_use(self.cx.world, &node.item.key, chip);
             }
         }
@@ -99,7 +101,8 @@ impl Graph<'_> {
     fn wire_requests(&self, wiring: &mut Wiring) {
         let (controller, served) = self.wire_controller(wiring).unwrap_or_default();
         for edge in self.edges.iter().filter(|edge| edge.from != edge.to) {
-            let (caller, target) = (&self.nodes[edge.from], &self.nodes[edge.to].item);
+            let caller = &self.nodes[edge.from];
+            let target = &self.nodes[edge.to].item;
             let from = &caller.item.key;
             let to = edge.service.as_ref().map_or_else(|| target.key.clone(), service_key);
             if edge.service.is_some() && served.contains(&edge.from) {
@@ -121,18 +124,20 @@ impl Graph<'_> {
     /// Adds the client and the controller, if one serves the namespace. Returns the controller's
     /// key, and the nodes of the entry points that it serves.
     fn wire_controller(&self, wiring: &mut Wiring) -> Option<(protocol::Key, Vec<usize>)> {
-        let is_here = |at: &usize| self.nodes[*at].item.namespace == wiring.namespace;
-        let is_listener = |at: &usize| matches!(self.nodes[*at].id.kind, "Ingress" | "Gateway");
+        let is_here = |index: &usize| self.nodes[*index].item.namespace == wiring.namespace;
+        let is_listener =
+            |index: &usize| matches!(self.nodes[*index].id.kind, "Ingress" | "Gateway");
         let mut listeners: Vec<usize> = (0..self.nodes.len()).filter(is_listener).collect();
-        base::sort::by_key(&mut listeners, |at| !is_here(at));
+        base::sort::by_key(&mut listeners, |index| !is_here(index));
         listeners.truncate(CARDS_MAX);
 
-        let mut responding = listeners
-            .into_iter()
-            .filter_map(|at| Some((at, ingress::controller_of(self.cx, &self.nodes[at].id)?)));
+        let mut responding = listeners.into_iter().filter_map(|index| {
+            Some((index, ingress::controller_of(self.cx, &self.nodes[index].id)?))
+        });
         let (first, pod) = responding.next()?;
         let mut listeners = vec![first];
-        listeners.extend(responding.filter(|(_, other)| other.key == pod.key).map(|(at, _)| at));
+        listeners
+            .extend(responding.filter(|(_, other)| other.key == pod.key).map(|(index, _)| index));
 
         let attached = self.edges.iter().filter(|edge| {
             let is_accepted = !self.nodes[edge.to].is_broken();
@@ -142,12 +147,13 @@ impl Graph<'_> {
         if !served.iter().any(is_here) {
             return None;
         }
+
         listeners.retain(is_here);
 
         // The Pod may also be on the card of its own workload.
         let key = format!("{}#controller", pod.key);
-        for at in listeners {
-            wiring.add(&self.nodes[at].item.key, &pod.key, WireKind::Config, CallStatus::Ok);
+        for index in listeners {
+            wiring.add(&self.nodes[index].item.key, &pod.key, WireKind::Config, CallStatus::Ok);
         }
         wiring.add(VISITORS, &pod.key, WireKind::Request, CallStatus::Ok);
         wiring.outside.push(plain(VISITORS, Kind::Client, t!("ingress-view-client")));

@@ -57,6 +57,7 @@ pub fn all<'a>(
             }
         }
     }
+
     for (owner, group) in pods.groups.iter().filter(|(owner, _)| includes(&owner.key.namespace)) {
         let top = parent(world, owner).unwrap_or_else(|| owner.clone());
         match index.get(&(top.kind, &top.key)) {
@@ -91,7 +92,8 @@ fn standalone<'a>(world: &'a World, owner: &Subject, group: &'a Group) -> Vec<Wo
     // The Pods of a deleted controller are about to disappear.
     let stays =
         |(state, _): &&(PodState, Key)| owner.kind.is_empty() || *state < PodState::Terminating;
-    let mut each = group.members.iter().filter(stays).filter_map(|(state, key)| {
+
+    let mut workloads = group.members.iter().filter(stays).filter_map(|(state, key)| {
         let id = Subject { kind: "Pod", key: key.clone() };
         let mut workload = Workload::new(id, world.object("Pod", key)?)?;
         workload.census.add(*state);
@@ -100,33 +102,45 @@ fn standalone<'a>(world: &'a World, owner: &Subject, group: &'a Group) -> Vec<Wo
         Some(workload)
     });
     if group.members.len() <= STANDALONE_MAX {
-        return each.collect();
+        return workloads.collect();
     }
-    let Some(first) = each.next() else { return Vec::new() };
+
+    let Some(first) = workloads.next() else { return Vec::new() };
     let id = match owner.kind {
         "" => Subject { kind: "Pod", key: owner.key.clone() },
         _ => owner.clone(),
     };
-    let (desired, census) = (group.census.live(), PodCounts::default());
-    let mut together = Workload { id, desired, census, sample: Vec::new(), ..first };
+    let mut together = Workload {
+        id,
+        desired: group.census.live(),
+        census: PodCounts::default(),
+        sample: Vec::new(),
+        ..first
+    };
     together.add(group);
     vec![together]
 }
 
 /// Returns a controller's Pod template and desired number of Pods.
 pub fn template(object: &Object) -> Option<(&PodTemplateSpec, Option<i32>)> {
-    None.or_else(|| object.get::<Deployment>().map(|it| (&it.spec.template, it.spec.replicas)))
-        .or_else(|| object.get::<StatefulSet>().map(|it| (&it.spec.template, it.spec.replicas)))
-        .or_else(|| object.get::<ReplicaSet>().map(|it| (&it.spec.template, it.spec.replicas)))
-        .or_else(|| object.get::<Job>().map(|it| (&it.spec.template, it.spec.parallelism)))
-        .or_else(|| {
-            let job = &object.get::<CronJob>()?.spec.job_template.spec;
-            Some((&job.template, job.parallelism))
-        })
-        .or_else(|| {
-            let set = object.get::<DaemonSet>()?;
-            Some((&set.spec.template, Some(set.status.desired_number_scheduled)))
-        })
+    if let Some(deployment) = object.get::<Deployment>() {
+        return Some((&deployment.spec.template, deployment.spec.replicas));
+    }
+    if let Some(set) = object.get::<StatefulSet>() {
+        return Some((&set.spec.template, set.spec.replicas));
+    }
+    if let Some(set) = object.get::<ReplicaSet>() {
+        return Some((&set.spec.template, set.spec.replicas));
+    }
+    if let Some(job) = object.get::<Job>() {
+        return Some((&job.spec.template, job.spec.parallelism));
+    }
+    if let Some(cron) = object.get::<CronJob>() {
+        let job = &cron.spec.job_template.spec;
+        return Some((&job.template, job.parallelism));
+    }
+    let set = object.get::<DaemonSet>()?;
+    Some((&set.spec.template, Some(set.status.desired_number_scheduled)))
 }
 
 /// Returns the time since an object was created.
@@ -141,8 +155,16 @@ impl<'a> Workload<'a> {
             None => template(object).map(|(it, desired)| (&it.metadata, &it.spec, desired))?,
         };
         let desired = desired.unwrap_or(1).max(0) as u32;
-        let (census, sample) = (PodCounts::default(), Vec::new());
-        Some(Workload { id, object, pod_metadata, spec, desired, census, sample, ready_pod: None })
+        Some(Workload {
+            id,
+            object,
+            pod_metadata,
+            spec,
+            desired,
+            census: PodCounts::default(),
+            sample: Vec::new(),
+            ready_pod: None,
+        })
     }
 
     fn add(&mut self, group: &'a Group) {
@@ -150,6 +172,8 @@ impl<'a> Workload<'a> {
         self.sample.extend(group.members.iter().take(PODS_MAX).map(|(state, key)| (*state, key)));
         base::sort::naturally(&mut self.sample);
         self.sample.truncate(PODS_MAX);
+
+        // The members are sorted by state, so the ready ones are adjacent.
         let ready = group.members.range((PodState::Ready, Key::default())..).next();
         let ready = ready.filter(|(state, _)| *state == PodState::Ready).map(|(_, key)| key);
         self.ready_pod = self.ready_pod.or(ready);
@@ -160,7 +184,8 @@ impl<'a> Workload<'a> {
         matches!(self.id.kind, "Job" | "CronJob")
     }
 
-    /// Returns the workload's status: that of its worst Pod if one is in trouble, or else its verdict.
+    /// Returns the workload's status: that of its worst Pod if one is in trouble, or else its
+    /// verdict.
     pub fn state(&self, world: &World, verdict: Option<&verdict::Workload>) -> State {
         if self.object.meta().deletion_timestamp.is_some() {
             return state(StatusIcon::Terminating, "Terminating");

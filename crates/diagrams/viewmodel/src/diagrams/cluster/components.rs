@@ -16,7 +16,7 @@ pub fn control_plane_item() -> Item {
 /// Returns the item of a control plane component, or of the cloud provider.
 pub fn component_item(part: &Component) -> Item {
     let membership = fact(t!("cluster-view-component-of"), t!("cluster-view-control-plane"));
-    let member = part.member.filter(|_| part.running);
+    let member = if part.running { part.member } else { None };
     let joined = |member: Member| Edge {
         to: component_key("kube-apiserver", ""),
         word: String::new(),
@@ -31,7 +31,7 @@ pub fn component_item(part: &Component) -> Item {
                 state(StatusIcon::Ready, t!("cluster-view-etcd-leader"))
             }
             Some(_) => state(StatusIcon::Ready, t!("cluster-view-etcd-follower")),
-            _ => running(part.running),
+            None => running(part.running),
         },
         model: match member {
             Some(Member { joined: true, leads: true, .. }) => Model::EtcdLeader,

@@ -11,7 +11,11 @@ use crate::status::is_failing;
 const STATUSES_MAX: usize = 5;
 
 /// A Pod's state, and the text of kubectl's STATUS column.
-pub type Status = (PodState, String);
+#[derive(Clone, PartialEq)]
+pub struct Status {
+    pub state: PodState,
+    pub word: String,
+}
 
 /// The number of Pods with each status.
 #[derive(Clone, Default)]
@@ -23,20 +27,22 @@ pub struct StatusCounts {
 
 impl StatusCounts {
     /// Moves a Pod from the count of its old status to that of its new one.
-    pub fn change(&mut self, was: Option<&Status>, now: Option<&Status>) {
-        if was == now {
+    pub fn change(&mut self, old: Option<&Status>, new: Option<&Status>) {
+        if old == new {
             return;
         }
 
-        if let Some((state, word)) = was {
+        if let Some(Status { state, word }) = old {
             self.pods.remove(*state);
             let status = (state.icon(), word.clone());
             match self.by_status.get_mut(&status) {
                 Some(number) if *number > 1 => *number -= 1,
-                _ => drop(self.by_status.remove(&status)),
+                _ => {
+                    self.by_status.remove(&status);
+                }
             }
         }
-        if let Some((state, word)) = now {
+        if let Some(Status { state, word }) = new {
             self.pods.add(*state);
             *self.by_status.entry((state.icon(), word.clone())).or_default() += 1;
         }

@@ -1,4 +1,5 @@
-//! The items of the cluster diagram's Pods, Services and load balancers, and the gauges of its nodes.
+//! The items of the cluster diagram's Pods, Services and load balancers, and the gauges of its
+//! nodes.
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
@@ -14,39 +15,40 @@ use crate::diagrams::service_health;
 use crate::item::{component_key, fact, of_object, state};
 use crate::world::World;
 
-pub(super) fn pod_item(pod: &Pod, room: &Str, ask: Requests) -> Item {
-    let parent = if room.is_empty() { WAITING.to_owned() } else { format!("node/{room}") };
-    let gauges = [("CPU", ask.cpu), ("Memory", ask.memory)]
+pub(super) fn pod_item(pod: &Pod, node: &Str, requests: Requests) -> Item {
+    let parent = if node.is_empty() { WAITING.to_owned() } else { format!("node/{node}") };
+    let gauges = [("CPU", requests.cpu), ("Memory", requests.memory)]
         .into_iter()
         .map(|(name, value)| Gauge { name: name.into(), value, max: 0, text: String::new() });
     Item { gauges: gauges.collect(), ..placed_pod(pod, &parent) }
 }
 
 /// Returns a node's CPU and memory gauges: requested of allocatable.
-pub(super) fn gauges(node: &Node, asked: Requests) -> [Gauge; 2] {
-    let has = &node.status.allocatable;
-    let cpu = has.get("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64);
-    let memory = has.get("memory").map_or(0, |quantity| quantity.value().max(0) as u64);
+pub(super) fn gauges(node: &Node, requests: Requests) -> [Gauge; 2] {
+    let allocatable = &node.status.allocatable;
+    let cpu = allocatable.get("cpu").map_or(0, |quantity| quantity.milli_value().max(0) as u64);
+    let memory = allocatable.get("memory").map_or(0, |quantity| quantity.value().max(0) as u64);
+
     let cores = |milli: u64| rounded(milli as f64 / 1e3);
     let gib = |bytes: u64| rounded(bytes as f64 / f64::from(1 << 30));
     [
         Gauge {
             name: "CPU".into(),
-            value: asked.cpu,
+            value: requests.cpu,
             max: cpu,
             text: t!(
                 "cluster-view-cpu-requested",
-                requested = cores(asked.cpu),
+                requested = cores(requests.cpu),
                 allocatable = cores(cpu)
             ),
         },
         Gauge {
             name: t!("cluster-view-memory").into(),
-            value: asked.memory,
+            value: requests.memory,
             max: memory,
             text: t!(
                 "cluster-view-memory-requested",
-                requested = gib(asked.memory),
+                requested = gib(requests.memory),
                 allocatable = gib(memory)
             ),
         },
@@ -73,6 +75,7 @@ pub(super) fn service_item(
         (address, Some(port)) => format!("{address}:{}", port.port),
         (address, None) => address.into(),
     };
+
     let mut facts = vec![fact(t!("cluster-view-address"), address.as_str())];
     if service.spec.type_ != "ExternalName" {
         facts.push(fact(t!("cluster-view-ready"), t!("cluster-view-endpoints-ready", ready, all)));

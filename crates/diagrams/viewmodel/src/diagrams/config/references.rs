@@ -141,7 +141,7 @@ fn variable(
 
 /// Returns the references in `env`.
 fn named_variables(container: &Container, path: &str, object: &Subject) -> Vec<Reference> {
-    let each = container.env.iter().filter_map(|entry| {
+    let references = container.env.iter().filter_map(|entry| {
         let from = entry.value_from.as_ref()?;
         let (key, optional) = match (&from.config_map_key_ref, &from.secret_key_ref) {
             (Some(map), _) if is_named(object, "ConfigMap", &map.name) => (&map.key, map.optional),
@@ -153,7 +153,7 @@ fn named_variables(container: &Container, path: &str, object: &Subject) -> Vec<R
         let path = format!("{path}.env[{}]", entry.name);
         Some(variable(container, &path, entry.name.to_string(), Some(key), optional))
     });
-    each.collect()
+    references.collect()
 }
 
 /// Returns the references in `envFrom`.

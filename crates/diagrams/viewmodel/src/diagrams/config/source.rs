@@ -128,18 +128,21 @@ impl<'a> Source<'a> {
 
         let mut item = of_object(object.resource(), &about.key);
         item.facts.push(fact(t!("config-view-keys"), self.keys.len().to_string()));
-        item.facts.extend(self.is_immutable.then(|| fact("immutable", "true")));
+        if self.is_immutable {
+            item.facts.push(fact("immutable", "true"));
+        }
         item
     }
 
     /// Creates an item for each key. `parent` is the key of the object's item.
     pub fn key_items(&self, parent: &str) -> Vec<Item> {
-        let each = self.keys.iter().zip(&self.values);
-        each.map(|(name, value)| Item {
-            parent: Some(parent.into()),
-            ..self.key_item(name, *value)
-        })
-        .collect()
+        let entries = self.keys.iter().zip(&self.values);
+        entries
+            .map(|(name, value)| Item {
+                parent: Some(parent.into()),
+                ..self.key_item(name, *value)
+            })
+            .collect()
     }
 
     fn key_item(&self, name: &str, value: Option<&str>) -> Item {

@@ -57,7 +57,7 @@ fn old_values(source: &Source<'_>, stale: &[&User<'_>]) -> Answer {
     let both = stale.iter().find_map(|user| {
         let variable = user.with(Freshness::Stale).find(|it| it.delivery == Delivery::Variable)?;
         let is_updated = user.with(Freshness::Updated).any(|file| file.key == variable.key);
-        variable.key.as_ref().filter(|_| is_updated)
+        if is_updated { variable.key.as_ref() } else { None }
     });
     let text = match both.filter(|key| key.chars().count() <= KEY_LEN_MAX) {
         Some(key) => t!("summary-config-file-updated", key),

@@ -161,14 +161,17 @@ fn compare(
     let is_newer = edited.or(source.created()) > Some(container.started());
     let is_synced = reference.delivery == Delivery::File;
 
-    match value.is_some_and(|value| value == wanted) {
-        true if is_synced && is_newer && edited.is_some() => Freshness::Updated,
-        true => Freshness::Current,
-        // A restarted container still has its Pod's old files.
-        false if is_synced && (is_newer || edited.is_some()) => Freshness::Updating,
-        false if is_newer || edited.is_some() && reference.delivery == Delivery::SubPath => {
-            Freshness::Stale
-        }
-        false => Freshness::Unknown,
+    if value.is_some_and(|value| value == wanted) {
+        let is_updated = is_synced && is_newer && edited.is_some();
+        return if is_updated { Freshness::Updated } else { Freshness::Current };
+    }
+
+    // A restarted container still has its Pod's old files.
+    if is_synced && (is_newer || edited.is_some()) {
+        Freshness::Updating
+    } else if is_newer || edited.is_some() && reference.delivery == Delivery::SubPath {
+        Freshness::Stale
+    } else {
+        Freshness::Unknown
     }
 }

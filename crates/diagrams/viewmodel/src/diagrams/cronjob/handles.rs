@@ -17,9 +17,10 @@ pub fn of_cronjob(world: &World, key: &Key, cron: &CronJob) -> Vec<Handle> {
     let body = format!(r#"{{"spec":{{"schedule":{}}}}}"#, Handle::INPUT);
     let schedule = target.patch(HandleKind::Schedule, t!("handle-schedule", name), &body);
 
-    let label = match cron.is_suspended {
-        true => t!("handle-resume-cronjob", name),
-        false => t!("handle-suspend-cronjob", name),
+    let label = if cron.is_suspended {
+        t!("handle-resume-cronjob", name)
+    } else {
+        t!("handle-suspend-cronjob", name)
     };
     let body = format!(r#"{{"spec":{{"suspend":{}}}}}"#, !cron.is_suspended);
     let suspend = target.patch(HandleKind::Suspend, label, &body);

@@ -43,10 +43,14 @@ pub fn countdown(left: Duration) -> String {
 
 /// Formats a duration with a unit, so that it can't be mistaken for a time of day.
 pub fn format_duration(time: Duration) -> String {
-    match time.as_secs_f64().max(0.0) as u64 {
-        seconds @ ..120 => format!("{seconds} s"),
-        seconds @ ..7_200 => format!("{} min", (seconds + 30) / 60),
-        seconds => format!("{} h", (seconds + 1_800) / 3_600),
+    // Each unit is used from two of it on, and rounded to the nearest.
+    let seconds = time.as_secs_f64().max(0.0) as i64;
+    if seconds < 2 * MINUTE {
+        format!("{seconds} s")
+    } else if seconds < 2 * HOUR {
+        format!("{} min", (seconds + MINUTE / 2) / MINUTE)
+    } else {
+        format!("{} h", (seconds + HOUR / 2) / HOUR)
     }
 }
 
@@ -63,6 +67,7 @@ pub fn time_label(at: Instant, now: Instant) -> String {
     }
 
     let timestamp = Time::from(at).to_string();
+    // The timestamp starts with `YYYY-MM-DD`.
     let month_and_day = timestamp.get(5..10).unwrap_or_default();
     format!("{month_and_day} {}", clock(at))
 }

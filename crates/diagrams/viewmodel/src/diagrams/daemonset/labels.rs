@@ -27,10 +27,11 @@ pub fn relevant(spec: &PodSpec, node: &Node) -> Vec<NodeLabel> {
         is_required,
     };
 
-    let mut labels: Vec<NodeLabel> = match is_required {
-        true => spec.node_selector.iter().map(label).collect(),
+    let mut labels: Vec<NodeLabel> = if is_required {
+        spec.node_selector.iter().map(label).collect()
+    } else {
         // Kubernetes and cloud providers give their labels a prefix.
-        false => actual.iter().filter(|(key, _)| !key.contains('/')).map(label).collect(),
+        actual.iter().filter(|(key, _)| !key.contains('/')).map(label).collect()
     };
     base::sort::by_key(&mut labels, |label| label.is_set);
     labels.truncate(LABELS_MAX);
@@ -41,9 +42,12 @@ pub fn relevant(spec: &PodSpec, node: &Node) -> Vec<NodeLabel> {
 /// asks for any label, and has no target.
 pub fn node_handles(key: &Key, node: &Node, labels: &[NodeLabel]) -> Vec<Handle> {
     let target = Target { resource: "node", key };
-    let toggle = |label: &NodeLabel| match label.is_set {
-        true => target.remove_label(&label.key),
-        false => target.add_label(&label.key, &label.value, node.metadata.labels.text(&label.key)),
+    let toggle = |label: &NodeLabel| {
+        if label.is_set {
+            target.remove_label(&label.key)
+        } else {
+            target.add_label(&label.key, &label.value, node.metadata.labels.text(&label.key))
+        }
     };
     let mut handles: Vec<Handle> = labels.iter().map(toggle).collect();
 

@@ -21,7 +21,7 @@ use crate::status::{is_down, node_state};
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 /// The number of cells per block.
-const BLOCK: usize = 100;
+const BLOCK_CELLS: usize = 100;
 /// The maximum number of cells. Beyond it, a cell represents several objects.
 const CELLS_MAX: usize = 6_000;
 /// The number of largest groups that get their own blocks.
@@ -29,11 +29,19 @@ const GROUPS_MAX: usize = 40;
 /// The icons of the four status shades.
 const MARKS: [StatusIcon; 4] =
     [StatusIcon::Ready, StatusIcon::Creating, StatusIcon::NotReady, StatusIcon::Failed];
-/// The thresholds between shades: age in seconds, percent of a node requested, and a Pod's CPU and
-/// memory requests.
+/// The indexes of those shades.
+const READY: usize = 0;
+const CHANGING: usize = 1;
+const NOT_READY: usize = 2;
+const FAILED: usize = 3;
+
+/// The thresholds between the shades for age, in seconds.
 const AGES: [u64; 3] = [60, 600, 3_600];
+/// The thresholds for the percentage of a node that is requested.
 const SHARES: [u64; 3] = [25, 50, 80];
-const REQUESTS: [[u64; 3]; 2] = [[1, 250, 1_000], [1, 256 << 20, 1 << 30]];
+/// The thresholds for a Pod's requests, in millicores and bytes.
+const CPU_REQUESTS: [u64; 3] = [1, 250, 1_000];
+const MEMORY_REQUESTS: [u64; 3] = [1, 256 << 20, 1 << 30];
 
 /// A node or Pod in the grid.
 #[derive(Clone)]
@@ -52,22 +60,28 @@ pub fn grid(cx: &DiagramContext<'_>, census: &PodStats) -> Grid {
         Grouping::Owner | Grouping::Namespace => (Pod::INFO, pods(cx, census)),
     };
     let all: usize = groups.iter().map(|(_, entries)| entries.len()).sum();
-    let each = all.div_ceil(CELLS_MAX).max(1);
+    let per_cell = all.div_ceil(CELLS_MAX).max(1);
     let note = match cx.grid_options.group {
-        Grouping::Zone => t!("grid-cell-nodes", each),
-        _ => t!("grid-cell-pods", each),
+        Grouping::Zone => t!("grid-cell-nodes", each = per_cell),
+        _ => t!("grid-cell-pods", each = per_cell),
     };
+
     let mut grid = Grid { blocks: Vec::new(), shades: shades(cx.grid_options), note };
-    for (group, things) in largest(groups) {
-        things.iter().for_each(|thing| grid.shades[thing.shade].number += 1);
-        for (number, block) in (1..).zip(things.chunks(BLOCK * each)) {
-            let name = match (group.as_str(), things.len() > block.len()) {
-                (_, false) => group.clone(),
-                ("", true) => t!("grid-block", number),
-                (_, true) => format!("{group} · {number}"),
+    for (group, entries) in largest(groups) {
+        for entry in entries.iter() {
+            grid.shades[entry.shade].number += 1;
+        }
+        for (number, block) in (1..).zip(entries.chunks(BLOCK_CELLS * per_cell)) {
+            let name = if entries.len() == block.len() {
+                group.clone()
+            } else if group.is_empty() {
+                t!("grid-block", number)
+            } else {
+                format!("{group} · {number}")
             };
-            let cells =
-                block.chunks(each).filter_map(|cell| cell.iter().max_by_key(|member| member.shade));
+            let cells = block
+                .chunks(per_cell)
+                .filter_map(|cell| cell.iter().max_by_key(|member| member.shade));
             let (shades, keys) =
                 cells.map(|member| (member.shade as u32, key_of(info, member.key))).unzip();
             grid.blocks.push(GridBlock { name, shades, keys });
@@ -76,6 +90,7 @@ pub fn grid(cx: &DiagramContext<'_>, census: &PodStats) -> Grid {
     grid
 }
 
+/// Groups the nodes by zone, with those that have none last.
 fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
     let mut zones: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
     for (key, node) in cx.world.all::<Node>() {
@@ -83,19 +98,20 @@ fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
         let allocatable = &node.status.allocatable;
         let down = is_down(&node_state(node, cx.world.infra.machine(&key.name).powered));
         let request_shade = |requested: i128, capacity: u64| {
-            step((100 * requested / i128::from(capacity.max(1))).min(100) as u64, SHARES)
+            shade_of((100 * requested / i128::from(capacity.max(1))).min(100) as u64, SHARES)
         };
 
         let shade = match cx.grid_options.colour {
-            ColorBy::Status if down => 3,
-            ColorBy::Status if load.failing > 0 => 2,
-            ColorBy::Status => usize::from(load.moving > 0),
+            ColorBy::Status if down => FAILED,
+            ColorBy::Status if load.failing > 0 => NOT_READY,
+            ColorBy::Status if load.changing > 0 => CHANGING,
+            ColorBy::Status => READY,
             ColorBy::Age => {
                 age_shade(cx.now, node.metadata.creation_timestamp.map(|at| at.instant()))
             }
-            ColorBy::Cpu => request_shade(load.asks[0], allocatable.get("cpu").map_or(0, milli)),
+            ColorBy::Cpu => request_shade(load.cpu, allocatable.get("cpu").map_or(0, milli)),
             ColorBy::Memory => {
-                request_shade(load.asks[1], allocatable.get("memory").map_or(0, bytes))
+                request_shade(load.memory, allocatable.get("memory").map_or(0, bytes))
             }
         };
 
@@ -115,26 +131,31 @@ fn nodes<'a>(cx: &DiagramContext<'a>, census: &PodStats) -> Groups<'a> {
     groups
 }
 
+/// Groups the Pods by namespace or by owner.
 fn pods<'a>(cx: &DiagramContext<'_>, census: &'a PodStats) -> Groups<'a> {
     let mut groups: BTreeMap<(&str, &str), Vec<Entry>> = BTreeMap::new();
     for (key, pod) in &census.pods {
-        let trouble = match pod.state {
-            PodState::Ready | PodState::Succeeded => 0,
-            PodState::Creating | PodState::Terminating => 1,
-            PodState::NotObserved | PodState::Unschedulable | PodState::NotReady => 2,
-            PodState::Failing | PodState::Failed | PodState::Unknown => 3,
+        let status_shade = match pod.state {
+            PodState::Ready | PodState::Succeeded => READY,
+            PodState::Creating | PodState::Terminating => CHANGING,
+            PodState::NotObserved | PodState::Unschedulable | PodState::NotReady => NOT_READY,
+            PodState::Failing | PodState::Failed | PodState::Unknown => FAILED,
         };
         let shade = match cx.grid_options.colour {
-            ColorBy::Status => trouble,
-            ColorBy::Age => age_shade(cx.now, pod.born),
-            ColorBy::Cpu => step(pod.asks[0], REQUESTS[0]),
-            ColorBy::Memory => step(pod.asks[1], REQUESTS[1]),
+            ColorBy::Status => status_shade,
+            ColorBy::Age => age_shade(cx.now, pod.created),
+            ColorBy::Cpu => shade_of(pod.cpu, CPU_REQUESTS),
+            ColorBy::Memory => shade_of(pod.memory, MEMORY_REQUESTS),
         };
         let owner = if cx.grid_options.group == Grouping::Owner { pod.owner.as_str() } else { "" };
         groups.entry((&key.namespace, owner)).or_default().push(Entry { key, shade });
     }
+
+    // An owner's namespace is only named if another has an owner with the same name.
     let mut namesakes: BTreeMap<&str, usize> = BTreeMap::new();
-    groups.keys().for_each(|(_, owner)| *namesakes.entry(owner).or_default() += 1);
+    for (_, owner) in groups.keys() {
+        *namesakes.entry(owner).or_default() += 1;
+    }
     let name = |(namespace, owner): (&str, &str)| match owner {
         "" => namespace.to_owned(),
         _ if namesakes.get(&owner) == Some(&1) => owner.to_owned(),
@@ -143,13 +164,14 @@ fn pods<'a>(cx: &DiagramContext<'_>, census: &'a PodStats) -> Groups<'a> {
     groups.into_iter().map(|(group, pods)| (name(group), pods)).collect()
 }
 
-fn step(amount: u64, borders: [u64; 3]) -> usize {
-    borders.partition_point(|border| *border <= amount)
+fn shade_of(amount: u64, thresholds: [u64; 3]) -> usize {
+    thresholds.partition_point(|threshold| *threshold <= amount)
 }
 
 /// Returns the shade for an object's age. Newer objects get stronger shades.
-fn age_shade(now: Instant, born: Option<Instant>) -> usize {
-    born.map_or(0, |born| 3 - step(now.since(born).as_secs_f64() as u64, AGES))
+fn age_shade(now: Instant, created: Option<Instant>) -> usize {
+    created
+        .map_or(0, |created| AGES.len() - shade_of(now.since(created).as_secs_f64() as u64, AGES))
 }
 
 /// Returns the legend, with all counts at 0.
@@ -204,8 +226,8 @@ fn shades(GridOptions { colour, group }: GridOptions) -> Vec<Count> {
 /// Keeps the largest groups and merges the rest into one.
 fn largest(mut groups: Groups) -> Groups {
     if groups.len() > GROUPS_MAX {
-        base::sort::by_key(&mut groups, |(_, things)| std::cmp::Reverse(things.len()));
-        let others = groups.drain(GROUPS_MAX..).flat_map(|(_, things)| things).collect();
+        base::sort::by_key(&mut groups, |(_, entries)| std::cmp::Reverse(entries.len()));
+        let others = groups.drain(GROUPS_MAX..).flat_map(|(_, entries)| entries).collect();
         base::sort::by(&mut groups, |a, b| a.0.cmp(&b.0));
         groups.push((t!("grid-others").into(), others));
     }

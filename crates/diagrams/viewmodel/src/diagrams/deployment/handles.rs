@@ -18,9 +18,10 @@ pub fn of_deployment(deployment: &Deployment, key: &Key) -> Vec<Handle> {
     let mut handles = Vec::from(target.replicas(count(deployment.spec.replicas.unwrap_or(1))));
 
     let name = &key.name;
-    let (verb, label) = match deployment.spec.paused {
-        true => ("resume", t!("handle-resume", name)),
-        false => ("pause", t!("handle-pause", name)),
+    let (verb, label) = if deployment.spec.paused {
+        ("resume", t!("handle-resume", name))
+    } else {
+        ("pause", t!("handle-pause", name))
     };
     handles.push(target.handle(HandleKind::Pause, label, &["rollout", verb, &target.path()]));
 
@@ -36,7 +37,9 @@ pub fn roll_back(deployment: &Deployment, key: &Key, revision: i64, is_previous:
     let path = target.path();
     let flag = format!("--to-revision={revision}");
     let mut words = vec!["rollout", "undo", &path];
-    words.extend((!is_previous).then_some(flag.as_str()));
+    if !is_previous {
+        words.push(&flag);
+    }
 
     let handle = target.handle(HandleKind::RollBack, t!("deployment-view-undo", revision), &words);
     handle.unless(deployment.spec.paused.then_some(t!("handle-paused")))
@@ -49,8 +52,8 @@ fn image(target: Target<'_>, container: &Container) -> Handle {
     target.handle(HandleKind::Image, label, &words).editing(&container.image, Syntax::Word)
 }
 
-/// Returns the handle that removes a container's readiness probe, or adds one on its first TCP port.
-/// It asks for the port if the container declares none.
+/// Returns the handle that removes a container's readiness probe, or adds one on its first TCP
+/// port. It asks for the port if the container declares none.
 fn probe(target: Target<'_>, container: &Container) -> Handle {
     let name = &container.name;
     let patch = |label: String, probe: &str| {

@@ -17,16 +17,20 @@ pub fn first_revision(set: &ReplicaSet) -> i64 {
     first.unwrap_or_else(|| super::revision(set))
 }
 
-/// Returns what tells a ReplicaSet from the others of `all`: its image's tag, or else the start of its
-/// template's hash.
+/// Returns what tells a ReplicaSet from the others of `all`: its image's tag, or else the start of
+/// its template's hash.
 pub fn label(set: &ReplicaSet, all: &[(&Key, &ReplicaSet)]) -> String {
     if all.len() < 2 {
         return String::new();
     }
 
     let is_unique = all.iter().filter(|(_, other)| tag(other) == tag(set)).count() == 1;
+    if is_unique && let Some(tag) = tag(set) {
+        return tag.into();
+    }
+
     let hash = set.metadata.labels.text("pod-template-hash").unwrap_or_default();
-    tag(set).filter(|_| is_unique).map_or_else(|| hash.chars().take(HASH_LEN).collect(), Into::into)
+    hash.chars().take(HASH_LEN).collect()
 }
 
 fn tag(set: &ReplicaSet) -> Option<&str> {

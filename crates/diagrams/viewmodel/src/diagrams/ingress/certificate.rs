@@ -14,6 +14,7 @@ use crate::item::{fact, key_of, plain, state};
 
 /// The diagram warns about a certificate that expires in fewer than this many days.
 const EXPIRY_WARNING_DAYS: i64 = 21;
+const MICROS_PER_DAY: i64 = 86_400_000_000;
 
 /// The status of the certificate served for one host.
 pub struct CertificateStatus {
@@ -51,7 +52,7 @@ pub fn items(certificates: &[CertificateStatus], head: &str) -> Vec<Item> {
 pub fn status(
     cx: &DiagramContext<'_>,
     namespace: &Str,
-    TlsHost { host, secret, text: named }: &TlsHost,
+    TlsHost { host, secret, field }: &TlsHost,
 ) -> CertificateStatus {
     let key = Key::new(namespace.clone(), secret.clone());
     let certificate = cx.facts.certificate(&key);
@@ -60,7 +61,12 @@ pub fn status(
         Some(name) if host.is_empty() => name.to_string(),
         _ => host.to_string(),
     };
-    let server_name = server_name.replacen('*', "www", usize::from(server_name.starts_with('*')));
+
+    // Any name will do in place of a wildcard.
+    let server_name = match server_name.strip_prefix('*') {
+        Some(rest) => format!("www{rest}"),
+        None => server_name,
+    };
 
     let days = certificate.as_ref().map(|certificate| whole_days(certificate.not_after - cx.now));
     let object = cx.world.object("Secret", &key);
@@ -90,7 +96,7 @@ pub fn status(
             query(t!("ingress-view-describe-secret"), line)
         };
         let fix = valid_secret(cx, &key, &server_name).and_then(|other| {
-            named.put(cx, t!("ingress-view-use-secret", name = other), "", &format!("\"{other}\""))
+            field.put(cx, t!("ingress-view-use-secret", name = other), "", &format!("\"{other}\""))
         });
         fix.or_else(|| exists.then(describe))
     });
@@ -118,14 +124,14 @@ fn describe_error(certificate: &Certificate, fault: &CertificateError, now: Inst
 }
 
 fn whole_days(time: Duration) -> i64 {
-    time.as_micros().div_euclid(86_400_000_000)
+    time.as_micros().div_euclid(MICROS_PER_DAY)
 }
 
 /// Returns another Secret in the namespace whose certificate is valid for `host`.
-fn valid_secret(cx: &DiagramContext<'_>, not: &Key, host: &str) -> Option<Str> {
+fn valid_secret(cx: &DiagramContext<'_>, except: &Key, host: &str) -> Option<Str> {
     const SCANNED_MAX: usize = 200;
-    let all = cx.world.within::<Secret>(&not.namespace).take(SCANNED_MAX);
-    let tls = all.filter(|(key, secret)| *key != not && secret.type_ == "kubernetes.io/tls");
+    let all = cx.world.within::<Secret>(&except.namespace).take(SCANNED_MAX);
+    let tls = all.filter(|(key, secret)| *key != except && secret.type_ == "kubernetes.io/tls");
     let fits = |key: &Key| {
         let certificate = cx.facts.certificate(key);
         certificate.is_some_and(|certificate| certificate.fault(host, cx.now, true).is_none())

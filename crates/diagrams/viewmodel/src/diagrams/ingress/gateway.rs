@@ -12,6 +12,9 @@ use crate::diagrams::DiagramContext;
 use crate::item::{fact, of_object};
 use crate::world::World;
 
+/// The highest weight that the Gateway API allows.
+const WEIGHT_MAX: i64 = 1_000_000;
+
 static NULL: Json = Json::Null;
 
 /// Returns a top-level field of a custom resource, or null if it is missing.
@@ -19,19 +22,19 @@ fn field<'a>(object: &'a Object, name: &str) -> &'a Json {
     object.custom().and_then(|custom| custom.get(name)).unwrap_or(&NULL)
 }
 
-fn text(of: &Json, name: &str) -> Str {
-    of.get(name).and_then(Json::as_str).unwrap_or_default().into()
+fn text(json: &Json, name: &str) -> Str {
+    json.get(name).and_then(Json::as_str).unwrap_or_default().into()
 }
 
-fn list<'a>(of: &'a Json, name: &str) -> &'a [Json] {
-    of.get(name).map_or(&[], Json::items)
+fn list<'a>(json: &'a Json, name: &str) -> &'a [Json] {
+    json.get(name).map_or(&[], Json::items)
 }
 
 /// Returns the message of the first condition whose status is `False`.
-fn refusal(of: &Json) -> Option<Str> {
-    let bad =
-        list(of, "conditions").iter().find(|condition| text(condition, "status") == "False")?;
-    Some(text(bad, "message"))
+fn refusal(json: &Json) -> Option<Str> {
+    let condition =
+        list(json, "conditions").iter().find(|condition| text(condition, "status") == "False")?;
+    Some(text(condition, "message"))
 }
 
 /// Converts a Gateway and its attached HTTPRoutes to the shared routing model.
@@ -54,13 +57,13 @@ pub fn routing(cx: &DiagramContext<'_>, gateway: &Object) -> Routing {
 /// Returns the hosts of a Gateway's TLS listeners.
 pub fn tls_hosts(key: &Key, gateway: &Object) -> Vec<TlsHost> {
     let listeners = list(field(gateway, "spec"), "listeners").iter().enumerate();
-    let hosts = listeners.filter_map(|(i, listener)| {
+    let hosts = listeners.filter_map(|(index, listener)| {
         let secret = listener.at(&["tls", "certificateRefs"])?.items().first()?;
-        let at = format!("/spec/listeners/{i}/tls/certificateRefs/0/name");
+        let pointer = format!("/spec/listeners/{index}/tls/certificateRefs/0/name");
         Some(TlsHost {
             host: text(listener, "hostname"),
             secret: text(secret, "name"),
-            text: FieldPath { kind: "gateway", of: key.clone(), at },
+            field: FieldPath { kind: "gateway", object: key.clone(), pointer },
         })
     });
     hosts.collect()
@@ -82,8 +85,8 @@ pub fn path_rules(world: &World, gateway: &Key) -> Vec<PathRule> {
 /// Returns whether a `parentRef` in a route's spec or status refers to the Gateway.
 fn is_for(reference: &Json, route: &Key, gateway: &Key) -> bool {
     let namespace = text(reference, "namespace");
-    let near = if namespace.is_empty() { &route.namespace } else { &namespace };
-    text(reference, "name") == gateway.name && *near == gateway.namespace
+    let namespace = if namespace.is_empty() { &route.namespace } else { &namespace };
+    text(reference, "name") == gateway.name && *namespace == gateway.namespace
 }
 
 fn is_attached(object: &Object, route: &Key, gateway: &Key) -> bool {
@@ -103,7 +106,7 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
         let is_accepted = list(parent, "conditions").iter().any(|condition| {
             text(condition, "type") == "Accepted" && text(condition, "status") == "True"
         });
-        refusal(parent).filter(|_| !is_accepted)
+        if is_accepted { None } else { refusal(parent) }
     });
 
     let mut hosts: Vec<Str> =
@@ -114,6 +117,7 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
 
     let mut path_rules = Vec::new();
     for (rule_index, rule) in list(spec, "rules").iter().enumerate() {
+        // Of equally heavy backends, the first stands for the rule.
         let backends = list(rule, "backendRefs").iter().enumerate();
         let backend = backends.rev().max_by_key(|(_, backend)| weight(backend));
         let (backend_index, backend) = backend.unwrap_or((0, &NULL));
@@ -122,10 +126,10 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
             matches => matches,
         };
 
-        for (host, (match_index, route_match)) in hosts
+        let combinations = hosts
             .iter()
-            .flat_map(|host| matches.iter().enumerate().map(move |match_index| (host, match_index)))
-        {
+            .flat_map(|host| matches.iter().enumerate().map(move |entry| (host, entry)));
+        for (host, (match_index, route_match)) in combinations {
             let path = route_match.get("path").unwrap_or(&NULL);
             let header = |entry: &Json| (text(entry, "name"), text(entry, "value"));
             let or_default =
@@ -141,12 +145,12 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
                 is_shared: !split.is_empty(),
                 split,
                 shares: Vec::new(),
-                text: FieldPath {
+                field: FieldPath {
                     kind: "httproute",
-                    of: route.clone(),
-                    at: format!("/spec/rules/{rule_index}/backendRefs/{backend_index}"),
+                    object: route.clone(),
+                    pointer: format!("/spec/rules/{rule_index}/backendRefs/{backend_index}"),
                 },
-                path_at: path
+                path_pointer: path
                     .get("value")
                     .map(|_| format!("/spec/rules/{rule_index}/matches/{match_index}/path/value")),
                 refused: refused.as_ref().map(|reason| format!("{}: {reason}", route.name)),
@@ -155,9 +159,9 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
             let shares = shares(list(rule, "backendRefs"));
             let named: Vec<String> =
                 shares.iter().map(|(it, share)| format!("{} {share}", text(it, "name"))).collect();
-            let each = shares.into_iter().enumerate();
+            let shares = shares.into_iter().enumerate();
             path_rules.push(PathRule {
-                shares: each.map(|(index, (it, share))| to_backend(index, it, share)).collect(),
+                shares: shares.map(|(index, (it, share))| to_backend(index, it, share)).collect(),
                 ..to_backend(backend_index, backend, named.join(", "))
             });
         }
@@ -166,7 +170,7 @@ fn route_rules(object: &Object, route: &Key, gateway: &Key) -> Vec<PathRule> {
 }
 
 fn weight(backend: &Json) -> i64 {
-    backend.get("weight").and_then(Json::as_i64).unwrap_or(1).clamp(0, 1_000_000)
+    backend.get("weight").and_then(Json::as_i64).unwrap_or(1).clamp(0, WEIGHT_MAX)
 }
 
 /// Returns each of several backends with its share, such as `90%`. Empty for a single backend.

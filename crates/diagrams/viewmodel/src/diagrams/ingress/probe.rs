@@ -74,7 +74,8 @@ impl Probe {
         Probe { verdicts: rule.backends().iter().map(judge).collect(), call, traces }
     }
 
-    /// Returns the position of the backend that stands for the rule: one that fails, or one that works.
+    /// Returns the position of the backend that stands for the rule: one that fails, or one that
+    /// works.
     pub fn deciding(&self) -> usize {
         let states = || self.verdicts.iter().map(|verdict| &verdict.state);
         let failing = states().position(|state| fails_at(state).is_some());
@@ -137,12 +138,14 @@ pub fn host(rule: &str, entry_point: &To) -> String {
 
 /// Returns a path that matches a rule. For a regular expression, this is its literal prefix.
 pub fn path(rule: &str) -> String {
-    let special = |c: char| matches!(c, '(' | '[' | '.' | '*' | '?' | '+' | '|' | '$' | '^' | '\\');
-    let plain = rule.find(special).filter(|_| rule.contains(['(', '*', '$', '^', '\\']));
-    match plain.map_or(rule, |at| &rule[..at]) {
-        "" => "/".into(),
-        plain => plain.into(),
-    }
+    // A dot or a plus sign alone is more likely a part of a plain path.
+    let is_regex = rule.contains(['(', '*', '$', '^', '\\']);
+    let special = ['(', '[', '.', '*', '?', '+', '|', '$', '^', '\\'];
+    let prefix = match rule.find(special) {
+        Some(end) if is_regex => &rule[..end],
+        _ => rule,
+    };
+    if prefix.is_empty() { "/".into() } else { prefix.into() }
 }
 
 /// Returns a response's HTTP status, or else the connection error.

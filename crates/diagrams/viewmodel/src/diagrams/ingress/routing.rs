@@ -57,9 +57,9 @@ pub struct PathRule {
     /// The same rule for each of those backends, with only its own share in `split`.
     pub shares: Vec<PathRule>,
     /// The location of the backend reference in the manifest.
-    pub text: FieldPath,
+    pub field: FieldPath,
     /// The JSON Pointer to the path, in the same object. `None` if the rule leaves the path out.
-    pub path_at: Option<String>,
+    pub path_pointer: Option<String>,
     /// The reason that the Gateway didn't accept the route, if it didn't.
     pub refused: Option<String>,
 }
@@ -71,7 +71,7 @@ pub struct TlsHost {
     /// The name of the TLS Secret.
     pub secret: Str,
     /// The location of the Secret's name in the manifest.
-    pub text: FieldPath,
+    pub field: FieldPath,
 }
 
 /// A field of an object, as the target of a `kubectl patch` command.
@@ -80,13 +80,13 @@ pub struct FieldPath {
     /// `ingress`, `httproute` or `gateway`.
     pub kind: &'static str,
     /// The object's namespace and name.
-    pub of: Key,
+    pub object: Key,
     /// The JSON Pointer to the field.
-    pub at: String,
+    pub pointer: String,
 }
 
 impl FieldPath {
-    /// Returns a command that replaces the value at the subpath `below` of this field, if that
+    /// Returns a command that replaces the value in this field, or in its subpath `below`, if that
     /// works on a fork.
     pub fn put(
         &self,
@@ -95,8 +95,8 @@ impl FieldPath {
         below: &str,
         value: &str,
     ) -> Option<Help> {
-        let pointer = format!("{}{below}", self.at);
-        cx.tried(label, Repair::replace_reference(self.kind, &self.of, &pointer, value))
+        let pointer = format!("{}{below}", self.pointer);
+        cx.tried(label, Repair::replace_reference(self.kind, &self.object, &pointer, value))
     }
 }
 
@@ -109,8 +109,8 @@ impl PathRule {
     /// Returns what a verdict on the rule's backend is about.
     pub fn route(&self) -> Route {
         Route {
-            kind: if self.text.kind == "ingress" { "Ingress" } else { "HTTPRoute" },
-            router: self.text.of.clone(),
+            kind: if self.field.kind == "ingress" { "Ingress" } else { "HTTPRoute" },
+            router: self.field.object.clone(),
             host: self.host.clone(),
             path: self.path.clone(),
             service: self.service.clone().map(|name| Key::new(self.namespace.clone(), name)),
@@ -159,7 +159,8 @@ pub fn of_ingress(cx: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
     let class = class_of(ingress);
     let mut head = of_object(ingress, key);
     head.facts.push(fact("class", class.unwrap_or_default()));
-    let default = ingress.spec.default_backend.as_ref().and_then(|b| b.service.as_ref());
+    let default =
+        ingress.spec.default_backend.as_ref().and_then(|backend| backend.service.as_ref());
     Routing {
         head,
         class: class.unwrap_or_default().into(),
@@ -174,7 +175,7 @@ pub fn of_ingress(cx: &DiagramContext<'_>, ingress: &Ingress) -> Routing {
 /// Returns all paths of an Ingress, or its default backend if it has none.
 pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
     let path_rule =
-        |host: &Str, path: &Str, kind: &str, backend: &IngressBackend, at: String| PathRule {
+        |host: &Str, path: &Str, kind: &str, backend: &IngressBackend, pointer: String| PathRule {
             host: host.clone(),
             path: if path.is_empty() { base::lit!("/") } else { path.clone() },
             kind: kind.into(),
@@ -185,8 +186,8 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
             is_shared: is_canary(ingress),
             split: String::new(),
             shares: Vec::new(),
-            text: FieldPath { kind: "ingress", of: key.clone(), at },
-            path_at: None,
+            field: FieldPath { kind: "ingress", object: key.clone(), pointer },
+            path_pointer: None,
             refused: None,
         };
 
@@ -195,18 +196,19 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
         for (path_index, path) in rule.http.iter().flat_map(|http| &http.paths).enumerate() {
             let kind = path.path_type.as_deref().unwrap_or("ImplementationSpecific");
             let entry = format!("/spec/rules/{rule_index}/http/paths/{path_index}");
-            let at = format!("{entry}/backend/service");
+            let pointer = format!("{entry}/backend/service");
             path_rules.push(PathRule {
-                path_at: (!path.path.is_empty()).then(|| format!("{entry}/path")),
-                ..path_rule(&rule.host, &path.path, kind, &path.backend, at)
+                path_pointer: (!path.path.is_empty()).then(|| format!("{entry}/path")),
+                ..path_rule(&rule.host, &path.path, kind, &path.backend, pointer)
             });
         }
     }
 
-    if let Some(backend) = ingress.spec.default_backend.as_deref().filter(|_| path_rules.is_empty())
+    if path_rules.is_empty()
+        && let Some(backend) = ingress.spec.default_backend.as_deref()
     {
-        let at = "/spec/defaultBackend/service".into();
-        path_rules.push(path_rule(&Str::new(), &Str::new(), "default", backend, at));
+        let pointer = "/spec/defaultBackend/service".into();
+        path_rules.push(path_rule(&Str::new(), &Str::new(), "default", backend, pointer));
     }
     path_rules
 }
@@ -214,16 +216,17 @@ pub fn path_rules(key: &Key, ingress: &Ingress) -> Vec<PathRule> {
 /// Returns the TLS hosts of an Ingress.
 pub fn tls_hosts(key: &Key, ingress: &Ingress) -> Vec<TlsHost> {
     let mut found = Vec::new();
-    for (i, tls) in ingress.spec.tls.iter().enumerate() {
-        let ruled = ingress.spec.rules.iter().map(|rule| &rule.host);
-        let ruled = ruled.filter(|host| tls.hosts.is_empty() && !host.is_empty());
-        found.extend(tls.hosts.iter().chain(ruled).map(|host| TlsHost {
+    for (index, tls) in ingress.spec.tls.iter().enumerate() {
+        // An entry without hosts applies to those of all rules.
+        let rule_hosts = ingress.spec.rules.iter().map(|rule| &rule.host);
+        let rule_hosts = rule_hosts.filter(|host| tls.hosts.is_empty() && !host.is_empty());
+        found.extend(tls.hosts.iter().chain(rule_hosts).map(|host| TlsHost {
             host: host.clone(),
             secret: tls.secret_name.clone(),
-            text: FieldPath {
+            field: FieldPath {
                 kind: "ingress",
-                of: key.clone(),
-                at: format!("/spec/tls/{i}/secretName"),
+                object: key.clone(),
+                pointer: format!("/spec/tls/{index}/secretName"),
             },
         }));
     }

@@ -128,8 +128,8 @@ impl Row<'_> {
     fn key_in_row(&self, object: &str) -> String {
         let rule = self.rule;
         let mut key = format!("{object}#{}{} {}", rule.host, rule.path, rule.kind);
-        if rule.text.kind == "httproute" {
-            key.push_str(&format!(" {}{}", rule.text.of.name, rule.text.at));
+        if rule.field.kind == "httproute" {
+            key.push_str(&format!(" {}{}", rule.field.object.name, rule.field.pointer));
         }
         for (name, value) in &rule.headers {
             key.push_str(&format!(" {name}={value}"));
@@ -164,9 +164,12 @@ impl Row<'_> {
             rule.headers.iter().map(|(name, value)| format!("{name}: {value}")).collect();
         let selector = service.map(|service| Selector::from_labels(service.spec.selector.iter()));
         Route {
-            object: format!("{}/{}/{}", rule.text.kind, rule.text.of.namespace, rule.text.of.name),
+            object: format!(
+                "{}/{}/{}",
+                rule.field.kind, rule.field.object.namespace, rule.field.object.name
+            ),
             condition_fields: condition_fields(rule),
-            backend_field: field_path(&rule.text.at),
+            backend_field: field_path(&rule.field.pointer),
             is_tls: self.probe.is_tls(),
             headers: headers.join(", "),
             split: rule.split.clone(),
@@ -181,7 +184,8 @@ impl Row<'_> {
         let item = match world.get::<Service>(key) {
             Some(service) => {
                 let endpoints = verdict.endpoints.unwrap_or_default();
-                let (ready, all) = (endpoints.ready, endpoints.live());
+                let ready = endpoints.ready;
+                let all = endpoints.live();
                 let text = t!("ingress-view-ready-pods", ready, all);
                 let gauge =
                     Gauge { name: "ready".into(), value: ready.into(), max: all.into(), text };
@@ -197,14 +201,14 @@ impl Row<'_> {
 
     fn backend_handle(&self, service: &str) -> Handle {
         let label = t!("handle-backend", rule = self.rule.name(false));
-        let pointer = format!("{}/name", self.rule.text.at);
+        let pointer = format!("{}/name", self.rule.field.pointer);
         self.replace(HandleKind::Backend, label, &pointer, service)
     }
 
     fn path_handle(&self) -> Handle {
         let rule = self.rule;
         let label = t!("handle-path", rule = rule.name(false));
-        let pointer = rule.path_at.as_deref();
+        let pointer = rule.path_pointer.as_deref();
 
         self.replace(HandleKind::Path, label, pointer.unwrap_or_default(), &rule.path)
             .unless(pointer.is_none().then_some(t!("handle-no-path")))
@@ -212,7 +216,7 @@ impl Row<'_> {
 
     /// Returns a handle that replaces one string in the Ingress or HTTPRoute.
     fn replace(&self, kind: HandleKind, label: String, pointer: &str, value: &str) -> Handle {
-        let target = Target { resource: self.rule.text.kind, key: &self.rule.text.of };
+        let target = Target { resource: self.rule.field.kind, key: &self.rule.field.object };
         let body = format!(r#"[{{"op":"replace","path":"{pointer}","value":{}}}]"#, Handle::INPUT);
         target.json_patch(kind, label, &body).editing(value, Syntax::JsonString)
     }
@@ -220,11 +224,11 @@ impl Row<'_> {
 
 /// Returns the fields with a rule's host and path.
 fn condition_fields(rule: &PathRule) -> Vec<String> {
-    let host = match rule.text.at.split_once("/http/") {
+    let host = match rule.field.pointer.split_once("/http/") {
         Some((ingress_rule, _)) => format!("{ingress_rule}/host"),
         None => "/spec/hostnames".into(),
     };
-    rule.path_at.iter().chain([&host]).map(|pointer| field_path(pointer)).collect()
+    rule.path_pointer.iter().chain([&host]).map(|pointer| field_path(pointer)).collect()
 }
 
 /// Converts a JSON Pointer without map keys to the path of a [`protocol::Field`].

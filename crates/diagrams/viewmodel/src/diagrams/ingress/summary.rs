@@ -15,7 +15,8 @@ use super::{address, wording};
 use crate::diagrams::service::alike;
 use crate::diagrams::{DiagramContext, marked};
 
-/// Returns the summary, which is about the first rule that fails, or else the first that is in doubt.
+/// Returns the summary, which is about the first rule that fails, or else the first that is in
+/// doubt.
 pub fn answer(
     cx: &DiagramContext<'_>,
     routing: &Routing,
@@ -24,7 +25,7 @@ pub fn answer(
 ) -> Answer {
     let name = &cx.about.key.name;
     let count = probes.len();
-    let fact = |mark| marked(mark, t!("summary-router-paths", name, count));
+    let count_paths = |mark| marked(mark, t!("summary-router-paths", name, count));
     if routing.entry_point.is_none() && !probes.iter().any(Probe::is_applied) {
         let help = Vec::from_iter(other_class(cx, routing));
         return Answer {
@@ -38,7 +39,7 @@ pub fn answer(
         let state = &probe.verdict().state;
         (wording::fails_at(state).is_none(), *state == RouteState::Reached)
     });
-    let Some((rule, probe)) = worst else { return fact(StatusIcon::Plain) };
+    let Some((rule, probe)) = worst else { return count_paths(StatusIcon::Plain) };
     let verdict = probe.verdict();
     let badge = wording::badge(rule, probe);
 
@@ -54,7 +55,7 @@ pub fn answer(
             return marked(badge.mark, t!("summary-router-no-response", address));
         }
         (_, Some(status)) => marked(badge.mark, t!("summary-route-status", path, status)),
-        (_, None) => fact(badge.mark),
+        (_, None) => count_paths(badge.mark),
     };
     Answer { why: diagnosis::sentence(&badge.note), help: fixes(cx, rule, probe), ..answer }
 }
@@ -90,7 +91,8 @@ fn reached(
     marked(StatusIcon::Ready, text)
 }
 
-/// Returns a command that switches an Ingress or a Gateway without an address to a class that exists.
+/// Returns a command that switches an Ingress or a Gateway without an address to a class that
+/// exists.
 fn other_class(cx: &DiagramContext<'_>, routing: &Routing) -> Option<Help> {
     let (resource, kind) = match cx.about.kind {
         "Gateway" => ("gateway", "GatewayClass"),
@@ -107,7 +109,7 @@ fn other_class(cx: &DiagramContext<'_>, routing: &Routing) -> Option<Help> {
 /// Returns the commands that repair a rule on a fork.
 fn fixes(cx: &DiagramContext<'_>, rule: &PathRule, probe: &Probe) -> Vec<Help> {
     let verdict = probe.verdict();
-    let backend = &rule.backends()[probe.deciding()].text;
+    let backend = &rule.backends()[probe.deciding()].field;
     let Some(key) = &verdict.subject.service else { return Vec::new() };
 
     let fix = match verdict.state {
@@ -130,7 +132,8 @@ fn fixes(cx: &DiagramContext<'_>, rule: &PathRule, probe: &Probe) -> Vec<Help> {
         }
         RouteState::BackendError if verdict.status == Some(404) && rule.path != "/" => {
             probe.call.as_ref().and_then(|call| {
-                let repair = Repair::rewrite_path(backend.kind, &backend.of, &backend.at, call);
+                let repair =
+                    Repair::rewrite_path(backend.kind, &backend.object, &backend.pointer, call);
                 cx.tried(t!("ingress-view-rewrite"), repair)
             })
         }

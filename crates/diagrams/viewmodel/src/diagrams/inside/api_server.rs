@@ -44,7 +44,7 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
         }));
 
     let is_served = inside.pinned.is_some() || Outage::of_cluster(inside).is_none();
-    let request = decision.as_deref().and_then(request_of).filter(|_| is_served);
+    let request = if is_served { decision.as_deref().and_then(request_of) } else { None };
     let Some(request) = request else {
         let mut items = vec![sender(inside, None), store(inside, None)];
         items.extend(stages::idle_items());
@@ -59,8 +59,11 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     items.push(store(inside, Some(report)));
     items.extend(watchers(request));
 
-    let rejected = rejection.as_deref().and_then(request_of).filter(|_| report.refusal.is_none());
-    items.extend(rejected.map(|request| request_item(REJECTION, &request.stages)));
+    if report.refusal.is_none()
+        && let Some(rejected) = rejection.as_deref().and_then(request_of)
+    {
+        items.push(request_item(REJECTION, &rejected.stages));
+    }
 
     let answer = summary(report, !changes.is_empty());
     Picture { items, decision, ..Picture::new(answer, steps) }
@@ -106,10 +109,12 @@ fn summary(report: &RequestReport, is_mutated: bool) -> Answer {
         _ if report.is_dry_run => t!("summary-apiserver-dry-run").into(),
         (None, _) if is_read => t!("summary-apiserver-read").into(),
         (None, _) => t!("summary-apiserver-nothing-stored").into(),
-        (Some(revision), Some(kind)) if has_passed_all => match is_mutated {
-            true => t!("summary-apiserver-mutated", kind = kind.kind),
-            false => t!("summary-apiserver-passed", kind = kind.kind, revision),
-        },
+        (Some(_), Some(kind)) if has_passed_all && is_mutated => {
+            t!("summary-apiserver-mutated", kind = kind.kind)
+        }
+        (Some(revision), Some(kind)) if has_passed_all => {
+            t!("summary-apiserver-passed", kind = kind.kind, revision)
+        }
         (Some(revision), _) => t!("summary-apiserver-stored", revision),
     })
 }
@@ -209,7 +214,8 @@ fn request_item(key: &str, report: &RequestReport) -> Item {
     }
 }
 
-/// Returns the API server's error message. Once a Secret has been decoded, that can quote its values.
+/// Returns the API server's error message. Once a Secret has been decoded, that can quote its
+/// values.
 fn message(report: &RequestReport) -> String {
     let Some(refusal) = &report.refusal else { return String::new() };
     let is_authorized = report.refused_at.is_none_or(|stage| stage > Stage::Authorization);

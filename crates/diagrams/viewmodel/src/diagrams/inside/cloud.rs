@@ -44,10 +44,8 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
 
     let is_running = inside.cx.world.infra.runs(Kind::CloudControllerManager);
     let is_stalled = inside.pinned.is_none() && !(is_running && cloud.is_reachable());
-    let Shown { decision, service } = match is_stalled {
-        true => while_stalled(inside, is_running),
-        false => latest(inside),
-    };
+    let Shown { decision, service } =
+        if is_stalled { while_stalled(inside, is_running) } else { latest(inside) };
     let report = decision.as_deref().and_then(reconciliation_of);
     let of_service = report.filter(|report| report.controller == SERVICE_CONTROLLER);
     let exchange = of_service.map(|report| Exchange::of(inside.cluster, report));
@@ -167,7 +165,8 @@ fn node_and_route_items(
 
 /// Describes a decision that is not about a load balancer's life cycle.
 fn other_summary(report: &Reconciliation, provider: &str) -> Answer {
-    let (mut created, mut deleted) = (0, 0);
+    let mut created = 0;
+    let mut deleted = 0;
     for action in &report.actions {
         match action {
             Action::Cloud(call) if call.1.is_err() => return call_failed(provider),
@@ -188,7 +187,8 @@ fn other_summary(report: &Reconciliation, provider: &str) -> Answer {
         (Some(Role::Node), Some("delete")) => t!("summary-cloud-node-deleted", provider),
         (Some(Role::Node), Some(_)) => t!("summary-cloud-node-updated").into(),
         _ => {
-            let (controller, count) = (report.controller, report.actions.len());
+            let controller = report.controller;
+            let count = report.actions.len();
             t!("summary-cloud-requests", controller, count)
         }
     })

@@ -1,4 +1,5 @@
-//! The controller manager: one reconcile of one controller, and then the pass that finds its result.
+//! The controller manager: one reconcile of one controller, and then the pass that finds its
+//! result.
 
 mod comparison;
 pub(super) mod handles;
@@ -58,9 +59,10 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     // A stopped process has no loop to show, unless the user has asked for one of its decisions.
     let is_running = inside.cx.world.infra.runs(Kind::ControllerManager);
     let is_stopped = !is_running && inside.pinned.is_none();
-    let reconcile =
-        last_report.filter(|_| !is_stopped).map(|report| Reconcile::new(inside, report));
-    let decision = latest.clone().filter(|_| !is_stopped);
+    let decision = if is_stopped { None } else { latest.clone() };
+    let report = decision.as_deref().and_then(reconciliation_of);
+    let reconcile = report.map(|report| Reconcile::new(inside, report));
+
     let later_pass = decision.as_deref().and_then(|acted| later_pass::after(inside, acted));
     let later = later_pass.as_deref().and_then(reconciliation_of);
     let later = later.map(|report| Reconcile { is_later: true, ..Reconcile::new(inside, report) });
@@ -93,16 +95,18 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     }];
     items.extend(list::items(inside, &names, controller, directory_from.is_some()));
     if directory_from.is_none() {
-        let starter = handles::starter(inside, controller).filter(|_| subject.is_none());
         items.extend(stages(in_loop));
         if !is_stopped {
-            let handles = starter.filter(|_| reconcile.is_none()).into_iter().collect();
+            let needs_starter = subject.is_none() && reconcile.is_none();
+            let starter = if needs_starter { handles::starter(inside, controller) } else { None };
+            let handles = Vec::from_iter(starter);
             items.push(Item { handles, ..comparison::item(in_loop) });
         }
         items.extend(objects::items(inside, subject.as_ref(), reconcile.as_ref(), later.is_some()));
     }
 
-    Picture { items, decision, later_pass, ..Picture::new(answer, steps(inside, named)) }
+    let picture = Picture::new(answer, steps(inside, named));
+    Picture { items, decision: decision.clone(), later_pass, ..picture }
 }
 
 /// Returns the Deployment that a workload is or belongs to.
@@ -208,12 +212,14 @@ impl<'a> Reconcile<'a> {
         let verb = main.verb_name();
 
         if let Some(reason) = &main.error {
-            let (count, objects) = (main.failed, main.noun(main.failed));
+            let count = main.failed;
+            let objects = main.noun(main.failed);
             let text = t!("summary-controller-failed", verb, count, objects, reason);
             return marked(StatusIcon::Failed, text);
         }
 
-        let (count, objects) = (main.succeeded, main.noun(main.succeeded));
+        let count = main.succeeded;
+        let objects = main.noun(main.succeeded);
         let cause = self.finding.as_ref().filter(|it| it.is_cause && main.is_of_workload());
         says(match cause.map(|finding| finding.reported) {
             Some(Comparison::Count { of, desired, current }) => {
@@ -246,8 +252,9 @@ impl<'a> Reconcile<'a> {
                     fact(t!("controllers-fact-key"), key.to_string()),
                     fact(t!("controllers-fact-queued"), queued.to_string()),
                 ];
-                let retry = fact(t!("controllers-fact-retry"), t!("controllers-with-backoff"));
-                facts.extend(retries.then_some(retry));
+                if *retries {
+                    facts.push(fact(t!("controllers-fact-retry"), t!("controllers-with-backoff")));
+                }
 
                 // The garbage collector's keys start with the object's kind.
                 let name = key.name.rsplit('/').next().unwrap_or_default();
@@ -260,9 +267,10 @@ impl<'a> Reconcile<'a> {
                 (plain(verdict.unwrap_or(t!("controllers-not-reported"))), facts)
             }
             Stage::Act if self.is_later => {
-                let word = match comparison::are_equal(comparisons) && self.report.wait.is_empty() {
-                    true => t!("controllers-act-nothing"),
-                    false => t!("controllers-act-waits"),
+                let word = if comparison::are_equal(comparisons) && self.report.wait.is_empty() {
+                    t!("controllers-act-nothing")
+                } else {
+                    t!("controllers-act-waits")
                 };
                 (plain(word), self.writes.facts())
             }

@@ -107,15 +107,16 @@ fn plug(component: Component, node: &str) -> Option<Handle> {
     };
 
     let key = component_key(name, node);
-    Some(match component.is_running {
-        true => Handle::fault(HandleKind::Unplug, t!("handle-unplug", name), Fault::Unplug(key)),
-        false => Handle::fault(HandleKind::Plug, t!("handle-plug", name), Fault::Plug(key)),
+    Some(if component.is_running {
+        Handle::fault(HandleKind::Unplug, t!("handle-unplug", name), Fault::Unplug(key))
+    } else {
+        Handle::fault(HandleKind::Plug, t!("handle-plug", name), Fault::Plug(key))
     })
 }
 
 fn is_about_secret(decision: &Decision) -> bool {
     let kind = match &decision.report {
-        Report::ApiRequest(request) => request.stages.kind.filter(|_| !request.stages.is_read()),
+        Report::ApiRequest(request) if !request.stages.is_read() => request.stages.kind,
         Report::EtcdWrite(write) => write.result.as_ref().ok().map(|write| write.kind),
         _ => None,
     };
@@ -147,8 +148,8 @@ fn command_behind(cluster: &Cluster, decision: &Decision) -> Option<String> {
     terminal_line(cluster.command_of(number)?)
 }
 
-/// Returns the last command before a request, if it names the request's host. A request doesn't record
-/// its command.
+/// Returns the last command before a request, if it names the request's host. A request doesn't
+/// record its command.
 fn command_with_url(cluster: &Cluster, at: Instant, url: &str) -> Option<String> {
     let earlier = cluster.commands().filter(|(_, time, _)| *time <= at);
     let (.., last) = earlier.max_by_key(|(_, time, _)| *time)?;

@@ -68,7 +68,8 @@ pub fn draw(inside: &Inside<'_>) -> Picture {
     let first = choice.pod(&node).map(|pod| node.local(pod));
     let step = choice.step().filter(|step| first.is_some_and(|first| first.is(&step.pod)));
     let steps = first.map(|first| steps::of_pod(&node, first, step)).unwrap_or_default();
-    let caption = summary::caption(&node, first, &steps, step.filter(|_| choice.is_news));
+    let news = if choice.is_news { step } else { None };
+    let caption = summary::caption(&node, first, &steps, news);
 
     let mut items = vec![node.item(first, &caption)];
     let mut opened = Vec::from_iter(first);
@@ -123,7 +124,8 @@ impl<'a> Node<'a> {
 
         // An unplugged kubelet keeps its workers, but they no longer follow the containers.
         let machine = inside.cx.world.infra.machine(name);
-        let workers = kubelet.pod_progress().filter(|_| machine.powered && machine.kubelet);
+        let is_running = machine.powered && machine.kubelet;
+        let workers = if is_running { kubelet.pod_progress().collect() } else { Vec::new() };
 
         Some(Node {
             inside,
@@ -133,7 +135,7 @@ impl<'a> Node<'a> {
             kubelet,
             orphans: orphans::of(kubelet, &assigned),
             assigned,
-            workers: workers.collect(),
+            workers,
         })
     }
 
@@ -153,7 +155,8 @@ impl<'a> Node<'a> {
     fn local<'b>(&'b self, pod: &'b Pod) -> LocalPod<'b> {
         let is_static = pod.metadata.annotations.get("kubernetes.io/config.source").is_some();
         let is_same = |other: &Pod| {
-            let (meta, other) = (&pod.metadata, &other.metadata);
+            let meta = &pod.metadata;
+            let other = &other.metadata;
             meta.uid == other.uid
                 || is_static && meta.name == other.name && meta.namespace == other.namespace
         };
@@ -167,8 +170,10 @@ impl<'a> Node<'a> {
     /// Returns the UID under which the container runtime knows a Pod.
     fn uid_of<'b>(&self, local: LocalPod<'b>) -> &'b str {
         let meta = &local.pod.metadata;
-        let mirrored = meta.annotations.get("kubernetes.io/config.mirror");
-        mirrored.filter(|_| local.progress.is_none()).unwrap_or(&meta.uid)
+        match meta.annotations.get("kubernetes.io/config.mirror") {
+            Some(static_uid) if local.progress.is_none() => static_uid,
+            _ => &meta.uid,
+        }
     }
 
     fn is_container_running(&self, local: LocalPod<'_>, index: usize) -> bool {
@@ -225,8 +230,11 @@ impl<'a> Node<'a> {
         let is_possible = index == spec.init_containers.len()
             && local.progress.is_some()
             && self.is_container_running(local, index);
+        if !is_possible {
+            return None;
+        }
 
-        let container = &spec.containers.first().filter(|_| is_possible)?.name;
+        let container = &spec.containers.first()?.name;
         let label = t!("kubelet-view-crash", container, pod = local.pod.metadata.name);
         Some(Handle::fault(
             HandleKind::Crash,

@@ -91,7 +91,8 @@ fn last_success(
     decision: &Decision,
     request: &NetworkRequest,
 ) -> Option<Arc<Decision>> {
-    let (pod, url) = (request.pod.clone(), request.url.clone());
+    let pod = request.pod.clone();
+    let url = request.url.clone();
     let description = format!("{url} from {pod:?}");
     let is_alike = move |other: &Decision| {
         request_of(other).is_some_and(|other| other.pod == pod && other.url == url)
@@ -99,17 +100,21 @@ fn last_success(
 
     // Programs can ask for any number of URLs, and a query for each would cost a replay.
     let successes = Query::all(Topic::Network).succeeded();
-    let success = match (decision.sort.is_from_user, decision.sort.has_failed) {
-        (true, true) => inside.latest(successes.by_user().filter(description, is_alike)),
-        (true, false) => None,
-        (false, _) => inside.latest(successes.notable()).filter(|other| is_alike(other)),
+    let has_failed = decision.sort.has_failed;
+    let success = if !decision.sort.is_from_user {
+        inside.latest(successes.notable()).filter(|other| is_alike(other))
+    } else if has_failed {
+        inside.latest(successes.by_user().filter(description, is_alike))
+    } else {
+        None
     };
-    success.filter(|success| decision.sort.has_failed && success.position < decision.position)
+    success.filter(|success| has_failed && success.position < decision.position)
 }
 
 /// Returns the items of a path, after that of its client.
 fn with_client(inside: &Inside<'_>, mut walk: Walk<'_>, part: fn(Path) -> Part) -> Vec<Item> {
-    let (decision, request) = (walk.decision, walk.request);
+    let decision = walk.decision;
+    let request = walk.request;
     let (client, sending) = match &walk.forwarded_url {
         Some(url) => (
             items::external_client(items::outside_name(inside, decision)),
@@ -119,7 +124,7 @@ fn with_client(inside: &Inside<'_>, mut walk: Walk<'_>, part: fn(Path) -> Part) 
     };
 
     let pod = request.pod.as_ref().and_then(|key| inside.cx.world.get::<Pod>(key));
-    let node = pod.filter(|_| walk.forwarded_url.is_none()).map(|pod| &pod.spec.node_name);
+    let node = if walk.forwarded_url.is_none() { pod.map(|pod| &pod.spec.node_name) } else { None };
     let url = walk.forwarded_url.clone().unwrap_or_else(|| request.url.clone());
     let trace = &request.trace;
     let path = Path {
@@ -135,14 +140,15 @@ fn with_client(inside: &Inside<'_>, mut walk: Walk<'_>, part: fn(Path) -> Part) 
     let word = trace.http().map_or_else(|| path.result.clone(), |_| trace.outcome.to_string());
     let mut facts = vec![fact("URL", url)];
     facts.extend(trace.outcome.error().map(|error| fact(t!("request-fact-error"), error)));
-    facts
-        .push(fact(t!("request-fact-latency"), format!("{} ms", trace.latency.as_millis().max(1))));
+    let latency = format!("{} ms", trace.latency.as_millis().max(1));
+    facts.push(fact(t!("request-fact-latency"), latency));
 
-    let sending = sending.filter(|_| !walk.is_last_success);
+    let sending = if walk.is_last_success { None } else { sending };
     let handles = sending.iter().flat_map(|sending| handles(inside, sending)).collect();
     let model = Model::RequestPath(Box::new(part(path)));
     walk.add(Item { state: state(mark, word), facts, handles, model, ..client });
 
+    // The client was added last.
     let Items(mut items) = walk.items;
     items.rotate_right(1);
     items
@@ -183,8 +189,8 @@ fn result(trace: &network::Trace) -> String {
 
 /// Returns the URL that the user asked for, if `kubectl port-forward` carried the request.
 ///
-/// The network sees such a request as one from the Pod to its own `localhost`. So this looks for the
-/// local port in the user's command, and checks that it's forwarded to that Pod.
+/// The network sees such a request as one from the Pod to its own `localhost`. So this looks for
+/// the local port in the user's command, and checks that it's forwarded to that Pod.
 fn forwarded_url(
     inside: &Inside<'_>,
     decision: &Decision,

@@ -105,13 +105,16 @@ pub fn cluster_ip(service: &Service) -> Option<network::IpAddr> {
     service.spec.cluster_ip.parse().ok()
 }
 
-/// Returns the Service that has a cluster IP or node port at the displayed time. This is for packets
-/// that passed none of its rules.
+/// Returns the Service that has a cluster IP or node port at the displayed time. This is for
+/// packets that passed none of its rules.
 pub fn service_at(inside: &Inside<'_>, to: SocketAddr) -> Option<Key> {
     let is_node = inside.cluster.fabric().node_at(to.ip()).is_some();
-    let has_address = |service: &Service| match is_node {
-        true => service.spec.ports.iter().any(|port| port.node_port == i32::from(to.port())),
-        false => cluster_ip(service) == Some(to.ip()),
+    let has_address = |service: &Service| {
+        if is_node {
+            service.spec.ports.iter().any(|port| port.node_port == i32::from(to.port()))
+        } else {
+            cluster_ip(service) == Some(to.ip())
+        }
     };
 
     let mut services = inside.cx.world.all::<Service>().take(SCANNED_MAX);

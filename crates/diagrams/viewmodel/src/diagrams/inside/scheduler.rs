@@ -107,9 +107,10 @@ fn cycles_of(pod: &Pod) -> Option<Query> {
 
     let query = query.succeeded().before(Position::end_of(bound.instant() + ROUNDING));
     let has_claims = pod.spec.volumes.iter().any(|it| it.persistent_volume_claim.is_some());
-    Some(match has_claims {
-        true => query,
-        false => query.after(Position::start_of(bound.instant() - BINDING_MAX)),
+    Some(if has_claims {
+        query
+    } else {
+        query.after(Position::start_of(bound.instant() - BINDING_MAX))
     })
 }
 
@@ -161,9 +162,10 @@ fn decided(
     // The cycle counts the other Pods that waited. Its own is among them if it's back in the queue.
     let is_queued = current.is_some_and(|pod| pod.spec.node_name.is_empty());
     let is_requeued = outcome == Outcome::Requeued && (is_news || is_queued);
-    let waiting = match is_news {
-        true => cycle.waiting,
-        false => queue_length(inside.cluster).saturating_sub(usize::from(is_requeued)),
+    let waiting = if is_news {
+        cycle.waiting
+    } else {
+        queue_length(inside.cluster).saturating_sub(usize::from(is_requeued))
     };
 
     let model = Cycle {

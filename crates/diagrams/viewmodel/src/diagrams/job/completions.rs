@@ -70,9 +70,10 @@ pub fn items(cx: &DiagramContext<'_>, parent: &Item, job: &model::Job, most: usi
 
     let mut items = Vec::new();
     for (number, own) in &completions {
-        let has_vanished = match job.is_indexed {
-            true => succeeded_indexes.is_some_and(|list| lists_index(list, *number)),
-            false => vanished > 0,
+        let has_vanished = if job.is_indexed {
+            succeeded_indexes.is_some_and(|list| lists_index(list, *number))
+        } else {
+            vanished > 0
         };
         vanished = vanished.saturating_sub(usize::from(own.is_empty()));
 
@@ -111,7 +112,8 @@ fn attempts<'a>(cx: &DiagramContext<'a>, key: &Key) -> Vec<Attempt<'a>> {
 
     let mut attempts: Vec<Attempt<'a>> = existing.chain(deleted).collect();
     base::sort::by(&mut attempts, |a, b| {
-        let (a, b) = (&a.pod.metadata, &b.pod.metadata);
+        let a = &a.pod.metadata;
+        let b = &b.pod.metadata;
         (a.creation_timestamp, &a.name).cmp(&(b.creation_timestamp, &b.name))
     });
     attempts
@@ -132,6 +134,7 @@ fn by_completion<'a>(
         (0..expected.min(most)).map(|number| (number, Vec::new())).collect();
 
     let mut unused = 0..job.completions.map_or(usize::MAX, |all| all as usize);
+    // The completions that wait for a retry, by the time of their failure.
     let mut open: BTreeSet<(Option<Instant>, usize)> = BTreeSet::new();
     for attempt in attempts {
         let meta = &attempt.pod.metadata;
@@ -146,7 +149,8 @@ fn by_completion<'a>(
         if attempt.needs_retry() {
             // The controller replaces a Pod as soon as it's terminating.
             let is_leaving = attempt.pod.metadata.deletion_timestamp.is_some();
-            open.insert((ended(attempt.pod).filter(|_| !is_leaving).or(created), number));
+            let failed_at = if is_leaving { created } else { ended(attempt.pod).or(created) };
+            open.insert((failed_at, number));
         }
         completions.entry(number).or_default().push(*attempt);
     }
@@ -157,7 +161,8 @@ fn by_completion<'a>(
 fn lists_index(list: &str, index: usize) -> bool {
     list.split(',').any(|range| {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
-        matches!((first.parse(), last.parse()), (Ok(first), Ok(last)) if (first..=last).contains(&index))
+        let (Ok(first), Ok(last)) = (first.parse(), last.parse()) else { return false };
+        (first..=last).contains(&index)
     })
 }
 
@@ -173,7 +178,7 @@ fn completion_item(job: &str, number: usize, own: &[Attempt<'_>], retry: Option<
         Some(_) => state(StatusIcon::Creating, t!("shared-view-running")),
     };
 
-    let retry = retry.filter(|_| status.mark == StatusIcon::Failed);
+    let retry = if status.mark == StatusIcon::Failed { retry } else { None };
     Item {
         parent: Some(job.into()),
         state: status,
@@ -204,8 +209,8 @@ fn attempt_item(cx: &DiagramContext<'_>, own: &[Attempt<'_>], position: usize) -
     Item { rank, model, ..item }
 }
 
-/// Formats the time until the next retry, if that is known. The backoff applies to the whole Job. It
-/// starts at the latest failure, and a success resets it.
+/// Formats the time until the next retry, if that is known. The backoff applies to the whole Job.
+/// It starts at the latest failure, and a success resets it.
 fn next_retry(now: Instant, job: &model::Job, attempts: &[Attempt<'_>]) -> Option<String> {
     let can_retry = job.phase == Phase::Running
         && job.parallelism > 0
@@ -230,20 +235,26 @@ fn next_retry(now: Instant, job: &model::Job, attempts: &[Attempt<'_>]) -> Optio
 /// Returns the backoff delay after a number of consecutive failures. As in the Job controller, it
 /// starts at 10 s and doubles up to 10 minutes.
 fn backoff_after(failures: usize) -> Duration {
-    const FIRST: i64 = 10;
-    const MOST: i64 = 600;
-    Duration::secs((FIRST << failures.saturating_sub(1).min(10)).min(MOST))
+    const FIRST_SECS: i64 = 10;
+    const SECS_MAX: i64 = 600;
+    /// Keeps the shift from overflowing.
+    const DOUBLINGS_MAX: usize = 10;
+
+    let doublings = failures.saturating_sub(1).min(DOUBLINGS_MAX);
+    Duration::secs((FIRST_SECS << doublings).min(SECS_MAX))
 }
 
 /// Returns the time at which the Pod's last container terminated.
 fn ended(pod: &Pod) -> Option<Instant> {
-    let ends = pod.status.container_statuses.iter().filter_map(|c| c.state.terminated.as_ref());
+    let ends =
+        pod.status.container_statuses.iter().filter_map(|status| status.state.terminated.as_ref());
     ends.filter_map(|ended| ended.finished_at).map(|at| at.instant()).max()
 }
 
 /// Returns the first nonzero exit code of a Pod's containers.
 fn exit_code(pod: &Pod) -> Option<i32> {
-    let ends = pod.status.container_statuses.iter().filter_map(|c| c.state.terminated.as_ref());
+    let ends =
+        pod.status.container_statuses.iter().filter_map(|status| status.state.terminated.as_ref());
     ends.map(|ended| ended.exit_code).find(|code| *code != 0)
 }
 

@@ -1,5 +1,5 @@
-//! The objects that extend or restrict the API: custom resources, their definitions, LimitRanges and
-//! admission policies. They are listed on demand, because no diagram watches them.
+//! The objects that extend or restrict the API: custom resources, their definitions, LimitRanges
+//! and admission policies. They are listed on demand, because no diagram watches them.
 
 use api::KindInfo;
 use api::object::Key;
@@ -45,11 +45,8 @@ pub fn items(cx: &DiagramContext<'_>, parent: &str, omitted: &mut Vec<Overflow>)
             parent: info.namespaced.then(|| parent.to_owned()),
             ..of_object(object.resource(), &key)
         };
-        by_kind.entry(info.kind).or_default().push(tile(
-            item,
-            info.kind,
-            ("kind", info.kind.into()),
-        ));
+        let item = tile(item, info.kind, "kind", info.kind.into());
+        by_kind.entry(info.kind).or_default().push(item);
     }
 
     let mut items = Vec::new();

@@ -42,7 +42,7 @@ pub fn items(world: &World, namespace: &str) -> (Vec<Item>, Option<String>) {
             first_full = first_full.or(Some(full.name.clone()));
             item.state = state(StatusIcon::NotReady, usage_text(full));
         }
-        items.push(tile(item, "ResourceQuota", ("", String::new())));
+        items.push(tile(item, "ResourceQuota", "", String::new()));
     }
     (items, first_full)
 }
@@ -116,9 +116,10 @@ fn is_full(gauge: &Gauge) -> bool {
 
 /// Formats a gauge with its resource: `3 of 4 Pods`, `CPU: 1.5 of 4`.
 fn usage_text(gauge: &Gauge) -> String {
-    match gauge.name == PODS {
-        true => t!("namespace-view-pod-usage", used = gauge.value, hard = gauge.max),
-        false => format!("{}: {}", gauge.name, gauge.text),
+    if gauge.name == PODS {
+        t!("namespace-view-pod-usage", used = gauge.value, hard = gauge.max)
+    } else {
+        format!("{}: {}", gauge.name, gauge.text)
     }
 }
 

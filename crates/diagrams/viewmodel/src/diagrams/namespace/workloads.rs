@@ -38,7 +38,8 @@ pub struct Workload<'a> {
 
 impl<'a> Workload<'a> {
     fn of(key: &Key, object: &dyn Resource, labels: Option<&'a api::Map<Str>>) -> Self {
-        let (kind, omitted) = (object.info().kind.into(), none_of("Pod", &key.namespace));
+        let kind = object.info().kind.into();
+        let omitted = none_of("Pod", &key.namespace);
         let mut card = WorkloadCard { kind, omitted, ..WorkloadCard::default() };
         if let Some(labels) = labels {
             card.omitted.listing.selector = pairs(labels.iter()).replace(", ", ",");
@@ -122,6 +123,7 @@ pub fn all<'a>(cx: &DiagramContext<'a>, name: &Str) -> Vec<Workload<'a>> {
             ((workload.card.kind.clone(), workload.item.name.clone()), position)
         })
         .collect();
+
     let mut others = Workload {
         item: plain("sum/Pod", Kind::Cell, t!("namespace-view-other-pods")),
         card: WorkloadCard { omitted: none_of("Pod", name), ..WorkloadCard::default() },
@@ -146,7 +148,9 @@ pub fn all<'a>(cx: &DiagramContext<'a>, name: &Str) -> Vec<Workload<'a>> {
         position.map_or(&mut others, |position| &mut workloads[position]).add(pod);
     }
 
-    workloads.extend((!others.pods.is_empty()).then_some(others));
+    if !others.pods.is_empty() {
+        workloads.push(others);
+    }
     workloads
 }
 

@@ -12,17 +12,17 @@ use super::peers::INGRESS;
 use crate::item::{fact, pairs};
 use crate::world::World;
 
-/// Returns the names of the policies in a trace hop, omitting the namespace if it is `space`.
-pub fn names(by: &str, space: &str) -> Vec<String> {
-    let prefix = format!("{space}/");
+/// Returns the names of the policies in a trace hop, omitting the namespace if it is `namespace`.
+pub fn names(by: &str, namespace: &str) -> Vec<String> {
+    let prefix = format!("{namespace}/");
     network::trace::policies(by)
         .map(|name| name.strip_prefix(&prefix).unwrap_or(name).to_owned())
         .collect()
 }
 
 /// Describes what the policies in a trace hop allow: `web-in allows ingress only from app=api`.
-pub fn describe_allowed(world: &World, space: &str, by: &str, direction: &str) -> String {
-    let names = names(by, space);
+pub fn describe_allowed(world: &World, namespace: &str, by: &str, direction: &str) -> String {
+    let names = names(by, namespace);
     let [name] = &names[..] else {
         return t!(
             "network-policy-view-none-allows",
@@ -30,8 +30,9 @@ pub fn describe_allowed(world: &World, space: &str, by: &str, direction: &str) -
             direction = direction
         );
     };
-    let (of, policy_name) = name.split_once('/').unwrap_or((space, name));
-    let policy = world.get::<NetworkPolicy>(&Key::new(of, policy_name));
+
+    let (policy_namespace, policy_name) = name.split_once('/').unwrap_or((namespace, name));
+    let policy = world.get::<NetworkPolicy>(&Key::new(policy_namespace, policy_name));
     match policy.and_then(|policy| rules(policy, direction)) {
         None => t!("network-policy-view-denies-all", direction = direction, name),
         Some(rules) => t!("network-policy-view-allows-only", direction = direction, name, rules),
@@ -57,8 +58,8 @@ pub fn facts(policy: &NetworkPolicy) -> Vec<Fact> {
 fn rules(policy: &NetworkPolicy, direction: &str) -> Option<String> {
     let spec = &policy.spec;
     let all: Vec<String> = match direction {
-        "egress" => spec.egress.iter().map(|r| rule(direction, &r.to, &r.ports)).collect(),
-        _ => spec.ingress.iter().map(|r| rule(direction, &r.from, &r.ports)).collect(),
+        "egress" => spec.egress.iter().map(|it| rule(direction, &it.to, &it.ports)).collect(),
+        _ => spec.ingress.iter().map(|it| rule(direction, &it.from, &it.ports)).collect(),
     };
     all.into_iter().reduce(|first, second| t!("network-policy-view-either-rule", first, second))
 }
@@ -69,16 +70,19 @@ fn rule(direction: &str, peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort
     // A rule for DNS lists its port once for each protocol.
     ports.dedup();
 
-    match (peers.is_empty(), ports.is_empty()) {
-        (true, true) => t!("network-policy-view-rule-any", direction),
-        (true, false) => t!("network-policy-view-rule-ports", ports = ports.join(", ")),
-        (false, true) => t!("network-policy-view-rule-peers", peers = peers.join(", "), direction),
-        (false, false) => t!(
+    if peers.is_empty() && ports.is_empty() {
+        t!("network-policy-view-rule-any", direction)
+    } else if peers.is_empty() {
+        t!("network-policy-view-rule-ports", ports = ports.join(", "))
+    } else if ports.is_empty() {
+        t!("network-policy-view-rule-peers", peers = peers.join(", "), direction)
+    } else {
+        t!(
             "network-policy-view-rule-peers-ports",
             peers = peers.join(", "),
             ports = ports.join(", "),
             direction
-        ),
+        )
     }
 }
 
@@ -120,8 +124,8 @@ fn selector(selector: &LabelSelector) -> String {
 
 /// Returns a NetworkPolicyPeer, as JSON, that selects the Ingress controller's namespace.
 pub fn ingress_controller() -> String {
-    let space = format!("{{\"kubernetes.io/metadata.name\":\"{INGRESS}\"}}");
-    format!("{{\"namespaceSelector\":{{\"matchLabels\":{space}}}}}")
+    let labels = format!("{{\"kubernetes.io/metadata.name\":\"{INGRESS}\"}}");
+    format!("{{\"namespaceSelector\":{{\"matchLabels\":{labels}}}}}")
 }
 
 /// Returns a NetworkPolicyPeer, as JSON, that selects the Pods of `other`. Returns `None` if they
@@ -130,10 +134,12 @@ pub fn peer(protected: &Peer, other: &Peer) -> Option<String> {
     const PREFERRED_LABELS: [&str; 4] = ["app", "app.kubernetes.io/name", "run", "k8s-app"];
     let preferred = PREFERRED_LABELS.iter().find_map(|name| other.labels.get_key_value(*name));
     let (key, value) = preferred.or_else(|| other.labels.first_key_value())?;
+
     let pods = format!("\"podSelector\":{{\"matchLabels\":{{\"{key}\":\"{value}\"}}}}");
     if protected.namespace == other.namespace {
         return Some(format!("{{{pods}}}"));
     }
-    let space = format!("{{\"kubernetes.io/metadata.name\":\"{}\"}}", other.namespace);
-    Some(format!("{{{pods},\"namespaceSelector\":{{\"matchLabels\":{space}}}}}"))
+
+    let labels = format!("{{\"kubernetes.io/metadata.name\":\"{}\"}}", other.namespace);
+    Some(format!("{{{pods},\"namespaceSelector\":{{\"matchLabels\":{labels}}}}}"))
 }

@@ -19,7 +19,8 @@ use crate::world::World;
 
 /// Returns the handle of a connection, if an ingress policy decides it.
 pub fn of_pair(world: &World, peers: &[Peer], pair: &Pair) -> Option<Handle> {
-    let (from, to) = (&peers[pair.from], &peers[pair.to]);
+    let from = &peers[pair.from];
+    let to = &peers[pair.to];
     if to.is_dns() {
         return None;
     }
@@ -65,9 +66,10 @@ pub fn allows(world: &World, key: &Key, pod: &Pod) -> bool {
 fn add(key: &Key, policy: &NetworkPolicy, from: &Peer, to: &Peer) -> Option<Handle> {
     let has_ingress =
         to.entry_points.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
-    let (peer, name) = match from.is_outside() {
-        true => (has_ingress.then(describe::ingress_controller)?, super::peers::INGRESS),
-        false => (describe::peer(to, from)?, from.item.label.as_str()),
+    let (peer, name) = if from.is_outside() {
+        (has_ingress.then(describe::ingress_controller)?, super::peers::INGRESS)
+    } else {
+        (describe::peer(to, from)?, from.item.label.as_str())
     };
 
     // A rule without peers allows every source, so adding one to it would deny the others.

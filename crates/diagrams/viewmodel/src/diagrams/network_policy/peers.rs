@@ -23,7 +23,11 @@ const PODS_MAX: usize = 5_000;
 /// The maximum number of ports probed per group.
 const PORTS_MAX: usize = 3;
 const ENTRY_POINTS_MAX: usize = 3;
-/// The IP address of the external client. `EXTERNAL_SERVER` is the external server.
+/// The ports that are probed on a Pod that declares none, on the external server and on DNS.
+const HTTP_PORT: u16 = 80;
+const HTTPS_PORT: u16 = 443;
+const DNS_PORT: u16 = 53;
+/// The addresses of the external client and server, from ranges reserved for documentation.
 const EXTERNAL_CLIENT: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
 const EXTERNAL_SERVER: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 2, 1));
 /// The namespace of the Ingress controller.
@@ -52,6 +56,12 @@ pub struct Peer {
     pub entry_points: Vec<(String, Call)>,
 }
 
+/// The top-level owner of a Pod, or the Pod itself if no owner exists.
+struct Workload {
+    item_key: String,
+    name: Str,
+}
+
 impl Peer {
     /// Returns whether this peer represents hosts outside the cluster.
     pub fn is_outside(&self) -> bool {
@@ -66,89 +76,99 @@ impl Peer {
 
 /// Returns the peers for a namespace: external hosts, DNS, and then the Pod groups. Also returns
 /// whether they cover all Pods, which they don't in a very large cluster.
-pub fn all(world: &World, space: &str) -> (Vec<Peer>, bool) {
-    let mut complete = world.keys("Pod").nth(PODS_MAX).is_none();
+pub fn all(world: &World, namespace: &str) -> (Vec<Peer>, bool) {
+    let mut is_complete = world.keys("Pod").nth(PODS_MAX).is_none();
     let mut peers = vec![outside()];
     peers.extend(dns(world));
-    let fixed = peers.len();
+    let first_group = peers.len();
+
     let mut unhealthy = base::BTreeSet::new();
-    let local = world.within::<Pod>(space).take(PODS_MAX);
-    let system = |name: &str| name.starts_with("kube-") || name == INGRESS || name == space;
-    let others = world.all::<Pod>().take(PODS_MAX).filter(|(key, _)| !system(&key.namespace));
+    let local = world.within::<Pod>(namespace).take(PODS_MAX);
+    let is_skipped = |name: &str| name.starts_with("kube-") || name == INGRESS || name == namespace;
+    let others = world.all::<Pod>().take(PODS_MAX).filter(|(key, _)| !is_skipped(&key.namespace));
     for (key, pod) in local.chain(others) {
         let Ok(ip) = pod.status.pod_ip.parse::<IpAddr>() else { continue };
         if pod.spec.host_network || !pod.is_active() {
             continue;
         }
+
         let labels =
             pod.metadata.labels.iter().filter(|(name, _)| !PER_POD_LABELS.contains(&name.as_str()));
-        let labels: BTreeMap<Str, Str> = labels.map(|(k, v)| (k.clone(), v.clone())).collect();
+        let labels: BTreeMap<Str, Str> =
+            labels.map(|(name, value)| (name.clone(), value.clone())).collect();
         let node = world.infra.machine(&pod.spec.node_name);
         if pod_problem(pod).is_some() || !node.powered || !node.joined {
             unhealthy.insert(ip);
         }
+
+        // Pods without labels form a group only with others of their workload.
         let workload = workload(world, key);
-        let group = peers[fixed..].iter().position(|end| {
-            let same = end.namespace == key.namespace && end.labels == labels;
-            same && (!labels.is_empty() || end.item.key == workload.0)
+        let group = peers[first_group..].iter().position(|peer| {
+            let is_same = peer.namespace == key.namespace && peer.labels == labels;
+            is_same && (!labels.is_empty() || peer.item.key == workload.item_key)
         });
         match group {
             Some(group) => {
-                let peer = &mut peers[fixed + group];
+                let peer = &mut peers[first_group + group];
                 peer.pods.push((key.clone(), ip));
 
                 // A group without an owner is named after its first Pod, and has that Pod's status.
                 let keeps_state =
                     peer.item.key.starts_with("pod/") || is_failing(peer.item.state.mark);
-                if let Some(state) = pod_problem(pod).filter(|_| !keeps_state) {
+                if !keeps_state && let Some(state) = pod_problem(pod) {
                     peer.item.state = state;
                 }
             }
-            None if peers.len() - fixed
-                < GROUPS_MAX + usize::from(world.is_subject(&workload.0)) =>
+            None if peers.len() - first_group
+                < GROUPS_MAX + usize::from(world.is_subject(&workload.item_key)) =>
             {
-                let mut peer = group_of(world, space, (key, pod, ip), labels, workload);
+                let mut peer = group_of(world, namespace, pod, ip, labels, workload);
                 // The revisions of one workload are separate groups if their labels differ.
                 if peers.iter().any(|other| other.item.key == peer.item.key) {
                     peer.item.key = format!("{}#{}", peer.item.key, key.name);
                 }
                 peers.push(peer);
             }
-            None => complete = false,
+            None => is_complete = false,
         }
     }
-    for end in &mut peers[fixed..] {
+
+    for peer in &mut peers[first_group..] {
         // Probes use the first Pod. One on a lost node would time out before any policy applies.
-        base::sort::by_key(&mut end.pods, |(_, ip)| unhealthy.contains(ip));
-        end.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = end.pods.len())));
-        end.item.model = Model::Peer(model::Peer { pods: end.pods.len() as u32 });
+        base::sort::by_key(&mut peer.pods, |(_, ip)| unhealthy.contains(ip));
+        peer.item.facts.insert(0, fact("pods", t!("shared-view-pods", count = peer.pods.len())));
+        peer.item.model = Model::Peer(model::Peer { pods: peer.pods.len() as u32 });
     }
-    (peers, complete)
+    (peers, is_complete)
 }
 
-/// Returns the item key and name of a Pod's top-level owner, or of the Pod if no owner exists.
-fn workload(world: &World, pod: &Key) -> (String, Str) {
+fn workload(world: &World, pod: &Key) -> Workload {
     let mut top = Subject { kind: "Pod", key: pod.clone() };
     let is_workload = |owner: &Subject| owner.kind != "Node" && world.contains(owner);
     while let Some(owner) = world.controller(&top).filter(is_workload) {
         top = owner;
     }
     let info = api::KINDS.iter().find(|info| info.kind == top.kind);
-    (info.map_or_else(String::new, |info| key_of(info, &top.key)), top.key.name)
+    let item_key = info.map_or_else(String::new, |info| key_of(info, &top.key));
+    Workload { item_key, name: top.key.name }
 }
 
+/// Creates a group from its first Pod. `namespace` is the diagram's.
 fn group_of(
     world: &World,
-    space: &str,
-    (key, pod, ip): (&Key, &Pod, IpAddr),
+    namespace: &str,
+    pod: &Pod,
+    ip: IpAddr,
     labels: BTreeMap<Str, Str>,
-    (id, name): (String, Str),
+    workload: Workload,
 ) -> Peer {
+    let key = Key::of(&pod.metadata);
+    let Workload { item_key, name } = workload;
     let services = world.within::<Service>(&key.namespace);
     let selecting = services.filter(|(_, service)| service.selects(&pod.metadata.labels));
     let services: Vec<&Service> = selecting.map(|(_, service)| service).collect();
 
-    let label = if key.namespace == *space {
+    let label = if key.namespace == *namespace {
         name.to_string()
     } else {
         format!("{}/{name}", key.namespace)
@@ -159,7 +179,7 @@ fn group_of(
         spoken: t!("network-policy-view-group-spoken", name = label),
         facts: vec![fact("example Pod", short_name(pod))],
         state: of_pod(pod).state,
-        ..plain(&id, Kind::Pod, &label)
+        ..plain(&item_key, Kind::Pod, &label)
     };
 
     let external =
@@ -204,7 +224,7 @@ fn ports_of(pod: &Pod, services: &[&Service]) -> Vec<u16> {
         }
     }
     if distinct.is_empty() {
-        distinct.push(80);
+        distinct.push(HTTP_PORT);
     }
     distinct
 }
@@ -227,7 +247,7 @@ fn outside() -> Peer {
         spoken: t!("network-policy-view-external-spoken").into(),
         ..plain("client/outside", Kind::Client, t!("network-policy-view-external"))
     };
-    end(item, Vec::new(), 443)
+    fixed_peer(item, Vec::new(), HTTPS_PORT)
 }
 
 fn dns(world: &World) -> Option<Peer> {
@@ -235,10 +255,12 @@ fn dns(world: &World) -> Option<Peer> {
     let mut serving =
         services.filter(|(_, service)| service.metadata.labels.text("k8s-app") == Some("kube-dns"));
     let (key, service) = serving.next()?;
+
     let ip = service.spec.cluster_ip.parse().ok()?;
     let id = key_of(<Service as api::Kind>::INFO, key);
     let mut pods = world.within::<Pod>("kube-system").map(|(_, pod)| pod);
     let dns_pod = pods.find(|pod| service.selects(&pod.metadata.labels));
+
     let mut item = Item {
         spoken: t!("network-policy-view-dns-spoken").into(),
         ..plain(&id, Kind::Service, "DNS")
@@ -247,21 +269,29 @@ fn dns(world: &World) -> Option<Peer> {
         item.state = of_pod(pod).state;
         item.facts.push(fact("example Pod", short_name(pod)));
     }
-    Some(end(item, vec![(key.clone(), ip)], 53))
+    Some(fixed_peer(item, vec![(key.clone(), ip)], DNS_PORT))
 }
 
-fn end(item: Item, pods: Vec<(Key, IpAddr)>, port: u16) -> Peer {
-    let (namespace, labels) = (Str::new(), BTreeMap::new());
-    Peer { item, namespace, labels, pods, ports: vec![port], entry_points: Vec::new() }
+/// Creates a peer that is no group of Pods.
+fn fixed_peer(item: Item, pods: Vec<(Key, IpAddr)>, port: u16) -> Peer {
+    Peer {
+        item,
+        namespace: Str::new(),
+        labels: BTreeMap::new(),
+        pods,
+        ports: vec![port],
+        entry_points: Vec::new(),
+    }
 }
 
 /// Returns the connections to probe between two peers. The list is empty if there is no route.
-pub fn calls(from: &Peer, to: &Peer, same: bool) -> Vec<Call> {
+pub fn calls(from: &Peer, to: &Peer, is_same: bool) -> Vec<Call> {
     let origin = match from.item.kind {
         Kind::Client => Origin::Outside(EXTERNAL_CLIENT),
         Kind::Service => return Vec::new(),
         _ => Origin::Pod(from.pods[0].1),
     };
+
     let call = |ip: IpAddr, port: u16| {
         let call = Call::new(origin.clone(), To::Ip(ip), port, Payload::Connect);
         Call { detail: false, ..call }
@@ -269,12 +299,13 @@ pub fn calls(from: &Peer, to: &Peer, same: bool) -> Vec<Call> {
     match (from.item.kind, to.item.kind) {
         (Kind::Client, Kind::Client | Kind::Service) => Vec::new(),
         (Kind::Client, _) => to.entry_points.iter().map(|(_, call)| call.clone()).collect(),
-        (_, Kind::Client) => vec![call(EXTERNAL_SERVER, 443)],
+        (_, Kind::Client) => vec![call(EXTERNAL_SERVER, HTTPS_PORT)],
         (_, Kind::Service) => {
-            vec![Call { protocol: Protocol::Udp, ..call(to.pods[0].1, 53) }]
+            vec![Call { protocol: Protocol::Udp, ..call(to.pods[0].1, DNS_PORT) }]
         }
         _ => {
-            let pod = to.pods.get(usize::from(same));
+            // Within a group, the first Pod calls the second.
+            let pod = to.pods.get(usize::from(is_same));
             pod.iter().flat_map(|(_, ip)| to.ports.iter().map(|port| call(*ip, *port))).collect()
         }
     }

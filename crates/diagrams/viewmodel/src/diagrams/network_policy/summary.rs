@@ -29,8 +29,8 @@ pub fn answer(
     let dns_denied = pairs
         .iter()
         .position(|pair| peers[pair.to].is_dns() && pair.fully_denied().is_some_and(is_egress));
-    if let Some(at) = dns_denied {
-        return (Some(at), dns_denied_summary(cx, peers, &pairs[at]));
+    if let Some(index) = dns_denied {
+        return (Some(index), dns_denied_summary(cx, peers, &pairs[index]));
     }
 
     for refusal in cx.traffic.refusals().filter(|refusal| is_about_subject(cx.world, refusal)) {
@@ -43,8 +43,8 @@ pub fn answer(
             from && has_pod(&peers[pair.to], &refusal.to)
                 && pair.denied_by(peers, refusal).is_some()
         });
-        if let Some(at) = found {
-            return (Some(at), denied_summary(cx, peers, &pairs[at], refusal));
+        if let Some(index) = found {
+            return (Some(index), denied_summary(cx, peers, &pairs[index], refusal));
         }
     }
 
@@ -53,13 +53,13 @@ pub fn answer(
 
 /// Counts the checked connections that are denied.
 fn counts(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair], complete: bool) -> Answer {
-    let space = &cx.about.key.name;
+    let namespace = &cx.about.key.name;
     let groups = peers.iter().filter(|peer| peer.item.kind == Kind::Pod).count();
     if groups == 0 {
-        return says(t!("summary-policies-no-pods", space));
+        return says(t!("summary-policies-no-pods", space = namespace));
     }
     if cx.world.count("NetworkPolicy") == 0 {
-        return Answer { help: vec![deny_all(space)], ..says(t!("summary-policies-none")) };
+        return Answer { help: vec![deny_all(namespace)], ..says(t!("summary-policies-none")) };
     }
 
     let mut denials: Vec<&Str> = pairs.iter().filter_map(Pair::fully_denied).collect();
@@ -68,14 +68,16 @@ fn counts(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair], complete: boo
         denials.extend(pairs.iter().filter_map(Pair::any_denied));
         extent = "ports";
     }
-    let mut names: Vec<String> = denials.iter().flat_map(|by| describe::names(by, space)).collect();
+    let mut names: Vec<String> =
+        denials.iter().flat_map(|by| describe::names(by, namespace)).collect();
     base::sort::naturally(&mut names);
     names.dedup();
 
     let total = pairs.iter().filter(|pair| !pair.ports.is_empty()).count();
     let text = match (names.first(), names.last()) {
         (Some(first), Some(last)) => {
-            let (count, policies) = (denials.len(), names.len());
+            let count = denials.len();
+            let policies = names.len();
             t!("summary-policies-denied", extent, count, total, policies, first, last)
         }
         _ => t!("summary-policies-allowed", total),
@@ -86,8 +88,8 @@ fn counts(cx: &DiagramContext<'_>, peers: &[Peer], pairs: &[Pair], complete: boo
         count => t!("network-policy-view-unchecked", count),
     };
 
-    let has_own = cx.world.within::<NetworkPolicy>(space).next().is_some();
-    let help = if has_own || !denials.is_empty() { Vec::new() } else { vec![deny_all(space)] };
+    let has_own = cx.world.within::<NetworkPolicy>(namespace).next().is_some();
+    let help = if has_own || !denials.is_empty() { Vec::new() } else { vec![deny_all(namespace)] };
     Answer { why, help, ..says(text) }
 }
 
@@ -99,9 +101,9 @@ fn is_about_subject(world: &World, refusal: &Refusal) -> bool {
 }
 
 /// Returns a command that creates a default-deny policy for ingress and egress.
-fn deny_all(space: &str) -> Help {
+fn deny_all(namespace: &str) -> Help {
     let spec = r#"{"podSelector":{},"policyTypes":["Ingress","Egress"]}"#;
-    let meta = format!(r#"{{"name":"deny-all","namespace":"{space}"}}"#);
+    let meta = format!(r#"{{"name":"deny-all","namespace":"{namespace}"}}"#);
     let head = r#""apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy""#;
     help(
         t!("network-policy-view-deny-all"),
@@ -115,14 +117,16 @@ fn dns_denied_summary(cx: &DiagramContext<'_>, peers: &[Peer], pair: &Pair) -> A
     let by = pair.fully_denied().cloned().unwrap_or_default();
     let names = describe::names(&by, &from.namespace);
     let policy = |name: &String| {
-        let (space, name) = name.split_once('/').unwrap_or((&from.namespace, name));
-        cx.world.get::<NetworkPolicy>(&Key::new(space, name))
+        let (namespace, name) = name.split_once('/').unwrap_or((&from.namespace, name));
+        cx.world.get::<NetworkPolicy>(&Key::new(namespace, name))
     };
     let all: Vec<&NetworkPolicy> = names.iter().filter_map(policy).collect();
     let opens = all.iter().find(|policy| !policy.spec.egress.is_empty());
+
     let who = &from.item.label;
     let text = t!("summary-policies-no-dns", who);
     let why = format!("{}.", describe::describe_allowed(cx.world, &from.namespace, &by, "egress"));
+
     let fix = opens.or(all.first()).and_then(|policy| {
         let queries = peers::calls(from, &peers[pair.to], false);
         cx.tried(t!("network-policy-view-allow-dns", who), Repair::allow_dns(policy, queries))
@@ -143,6 +147,7 @@ fn denied_summary(
     let direction = if by.starts_with("egress") { "egress" } else { "ingress" };
     let (protected, other) = if direction == "egress" { (from, to) } else { (to, from) };
     let rules = describe::describe_allowed(cx.world, &protected.namespace, &by, direction);
+
     let port = pair.ports.iter().find(|(_, denier)| denier.as_ref() == Some(&by));
     let port = if from.is_outside() { port.map_or(0, |(port, _)| *port) } else { refusal.port };
     let text = t!("summary-policies-blocked", from = from.item.label, to = to.item.label, port);
@@ -153,9 +158,10 @@ fn denied_summary(
     });
     let uses_ingress =
         to.entry_points.iter().any(|(_, call)| matches!(call.payload, Payload::Http(_)));
-    let peer = match from.is_outside() {
-        true => uses_ingress.then(describe::ingress_controller),
-        false => describe::peer(protected, other),
+    let peer = if from.is_outside() {
+        uses_ingress.then(describe::ingress_controller)
+    } else {
+        describe::peer(protected, other)
     };
 
     let fix = policy.zip(peer).and_then(|(policy, peer)| {

@@ -8,7 +8,7 @@ use base::{Duration, Instant};
 use i18n::t;
 use protocol::{Answer, Edge, Item, Kind, StatusIcon, TimeRange};
 
-use super::{PodFilter, ROUND, STEPS_MAX, axis, end, seconds, stretch, writer};
+use super::{BATCH_GAP, PodFilter, STEPS_MAX, axis, end, seconds, span, writer};
 use crate::diagrams::{DiagramContent, DiagramContext, marked};
 use crate::item::{of_pod, plain, short_name, state};
 use crate::pod_lifecycles::KEPT;
@@ -16,6 +16,10 @@ use crate::pod_lifecycles::starts::{Start, Step, Wait, claims};
 
 /// Waits shorter than this are shown without a duration.
 const BRIEF: Duration = Duration::millis(100);
+/// The axis is this much longer than the startup, to leave space for the last label.
+const AXIS_STRETCH: f64 = 1.12;
+/// The least length of the axis while the startup is in progress.
+const RUNNING_AXIS_SECS_MIN: u64 = 4;
 
 /// All the time ranges in which a Pod waited for one thing.
 struct Lane<'a> {
@@ -30,18 +34,20 @@ pub(super) fn slowest<'a>(
     cx: &DiagramContext<'a>,
     among: PodFilter<'_>,
 ) -> Option<(&'a Start, usize)> {
-    let (now, stretch) = (cx.now, cx.pod_lifecycles.stretch.as_ref());
-    let counts = |start: &&Start| {
+    let now = cx.now;
+    let stretch = cx.pod_lifecycles.stretch.as_ref();
+    let is_candidate = |start: &&Start| {
         let in_time = match stretch {
             Some(stretch) => start.made < stretch.end && start.end(now) >= stretch.start,
             None => cx.about.kind == "Pod" || now.since(start.end(now)) <= KEPT,
         };
         in_time && among(&start.pod) && (start.over.is_some() || present(cx, start).is_some())
     };
-    let mut all: Vec<&Start> = cx.pod_lifecycles.starts.all().filter(counts).collect();
+    let mut all: Vec<&Start> = cx.pod_lifecycles.starts.all().filter(is_candidate).collect();
+
     // Ignore a Pod that has been stuck for a long time, so that it doesn't hide newer ones.
     let newest = all.iter().map(|start| start.made).max()?;
-    let first = stretch.map_or(newest, |stretch| stretch.start.min(newest)) - ROUND;
+    let first = stretch.map_or(newest, |stretch| stretch.start.min(newest)) - BATCH_GAP;
     all.retain(|start| start.made >= first || (stretch.is_some() && start.over.is_some()));
     let slowest = all.iter().max_by_key(|start| (start.took(now), -start.revision))?;
     Some((slowest, all.len()))
@@ -53,19 +59,19 @@ fn present<'a>(cx: &DiagramContext<'a>, start: &Start) -> Option<&'a Pod> {
     cx.world.get::<Pod>(&Key::of(meta)).filter(|pod| pod.metadata.uid == meta.uid)
 }
 
-/// Builds the timeline of a startup, the slowest among `of` startups.
+/// Builds the timeline of a startup, the slowest among `total` startups.
 pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, total: usize) -> DiagramContent {
     let pod = present(cx, start).unwrap_or(&start.pod);
     let lanes = lanes(start, cx.now);
     let longest = lanes.iter().max_by_key(|lane| lane.took);
     let mut items = vec![head(cx, start, pod, total)];
 
-    let moment = |at, word| vec![stretch(at, None, StatusIcon::Plain, word)];
+    let moment = |at, word| vec![span(at, None, StatusIcon::Plain, word)];
     // The first version that was seen of an add-on's Pod may come from a later write.
     let creation = cx.facts.write(start.revision).filter(|write| write.verb == "create");
     let creator = creation.map(|write| writer(&write.actor));
     let (actor, detail) = creator.unwrap_or((t!("pod-timeline-api-server").into(), ""));
-    add(&mut items, (&actor, detail), moment(start.made, t!("pod-timeline-creates")));
+    add(&mut items, &actor, detail, moment(start.made, t!("pod-timeline-creates")));
 
     for lane in &lanes {
         let (wait, name) = lane.step;
@@ -76,62 +82,74 @@ pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, total: usize) -> Diag
             _ => name,
         };
 
-        let mut word = match lane.took < BRIEF {
-            true => activity.to_owned(),
-            false => format!("{activity}: {} s", seconds(lane.took)),
+        let mut word = if lane.took < BRIEF {
+            activity.to_owned()
+        } else {
+            format!("{activity}: {} s", seconds(lane.took))
         };
         let is_longest = longest.is_some_and(|longest| longest.step == lane.step);
         let mark = if is_trouble(*wait) { StatusIcon::Failed } else { StatusIcon::Creating };
-        let span = |time: &Range<Instant>| {
-            stretch(time.start, Some(time.end), mark, std::mem::take(&mut word))
+        let to_span = |time: &Range<Instant>| {
+            span(time.start, Some(time.end), mark, std::mem::take(&mut word))
         };
-        let item = add(&mut items, (actor, detail), lane.times.iter().map(span).collect());
+        let item = add(&mut items, actor, detail, lane.times.iter().map(to_span).collect());
         item.state.mark = if is_longest { StatusIcon::Pending } else { StatusIcon::Plain };
     }
 
     if let Some((at, service)) = &start.listed {
-        add(&mut items, ("EndpointSlice", service), moment(*at, t!("pod-timeline-endpoint-added")));
+        add(&mut items, "EndpointSlice", service, moment(*at, t!("pod-timeline-endpoint-added")));
     }
     DiagramContent { items, answer: answer(cx, start, longest), ..DiagramContent::default() }
 }
 
 /// Returns the Pod's own lane, which also carries the time axis.
-fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, of: usize) -> Item {
+fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, total: usize) -> Item {
     let end = start.end(cx.now);
     let last = start.listed.as_ref().map_or(end, |(at, _)| *at);
-    let length = (last.since(start.made).as_secs_f64() * 1.12).ceil().max(1.0) as u64;
+    let length = (last.since(start.made).as_secs_f64() * AXIS_STRETCH).ceil().max(1.0) as u64;
     // While startup is in progress, round up to a power of two so that the scale rarely changes.
-    let length = if start.over.is_some() { length } else { length.next_power_of_two().max(4) };
+    let length = if start.over.is_some() {
+        length
+    } else {
+        length.next_power_of_two().max(RUNNING_AXIS_SECS_MIN)
+    };
     let within = start.made..start.made + Duration::secs(length as i64);
+
     let mut head = Item { model: axis(&within, cx.now.min(within.end), ""), ..of_pod(pod) };
     if present(cx, start).is_none() {
         head.state = state(StatusIcon::Plain, t!("object-status-deleted"));
         head.is_deletable = false;
     }
-    head.state.note = if of == 1 { String::new() } else { t!("pod-timeline-slowest", of) };
-    head.spans.push(stretch(
+    head.state.note =
+        if total == 1 { String::new() } else { t!("pod-timeline-slowest", of = total) };
+    head.spans.push(span(
         start.made,
         Some(end),
         StatusIcon::Creating,
         t!("pod-timeline-not-ready"),
     ));
-    head.spans.extend(start.over.map(|(at, well)| match well {
-        true if start.pod.status.phase == "Succeeded" => {
-            stretch(at, None, StatusIcon::Ready, t!("pod-timeline-completed"))
-        }
-        true => stretch(at, None, StatusIcon::Ready, t!("pod-timeline-ready")),
-        false => stretch(at, None, StatusIcon::Failed, t!("pod-timeline-ended")),
-    }));
+    if let Some((at, has_started)) = start.over {
+        let (mark, word) = if !has_started {
+            (StatusIcon::Failed, t!("pod-timeline-ended"))
+        } else if start.pod.status.phase == "Succeeded" {
+            (StatusIcon::Ready, t!("pod-timeline-completed"))
+        } else {
+            (StatusIcon::Ready, t!("pod-timeline-ready"))
+        };
+        head.spans.push(span(at, None, mark, word));
+    }
     head
 }
 
 /// Appends a lane with an edge to the previous one. `items[0]` is the Pod's lane.
 fn add<'a>(
     items: &'a mut Vec<Item>,
-    (who, of): (&str, &str),
+    actor: &str,
+    detail: &str,
     spans: Vec<TimeRange>,
 ) -> &'a mut Item {
-    let (head, place) = (items[0].key.clone(), items.len());
+    let head = items[0].key.clone();
+    let place = items.len();
     let cause = items[1..].last().map(|last| last.key.clone());
     let mut item = Item {
         state: state(StatusIcon::Plain, spans[0].word.clone()),
@@ -141,9 +159,10 @@ fn add<'a>(
             .into_iter()
             .collect(),
         spans,
-        ..plain(&format!("{head}#{place:02}"), Kind::Cell, who)
+        ..plain(&format!("{head}#{place:02}"), Kind::Cell, actor)
     };
-    (item.parent, item.state.note) = (Some(head), of.into());
+    item.parent = Some(head);
+    item.state.note = detail.into();
     items.push(item);
     &mut items[place]
 }
@@ -171,9 +190,12 @@ fn lanes(start: &Start, now: Instant) -> Vec<Lane<'_>> {
 
 /// Returns the heading and the activity label of a wait's lane.
 fn lane_labels(wait: Wait, pod: &Pod) -> (&'static str, &'static str) {
-    let (scheduler, container) = (t!("pod-timeline-scheduler"), t!("pod-timeline-lane-container"));
-    let (gate, volume) = (t!("pod-timeline-lane-gate"), t!("pod-timeline-lane-volume"));
-    let (image, probe) = (t!("pod-timeline-lane-image"), t!("pod-timeline-lane-probe"));
+    let scheduler = t!("pod-timeline-scheduler");
+    let container = t!("pod-timeline-lane-container");
+    let gate = t!("pod-timeline-lane-gate");
+    let volume = t!("pod-timeline-lane-volume");
+    let image = t!("pod-timeline-lane-image");
+    let probe = t!("pod-timeline-lane-probe");
     match wait {
         Wait::Scheduler => (scheduler, t!("pod-timeline-scheduling")),
         Wait::Gate => (gate, "SchedulingGated"),

@@ -8,7 +8,7 @@ use base::{BTreeSet, Instant};
 use i18n::t;
 use protocol::{Edge, Item, Kind, StatusIcon};
 
-use super::{STEPS_MAX, axis, seconds, stretch, writer};
+use super::{STEPS_MAX, axis, seconds, span, writer};
 use crate::diagrams::{DiagramContent, DiagramContext, says};
 use crate::inspect::Write;
 use crate::item::{key_of, plain};
@@ -50,16 +50,17 @@ pub(super) fn draw(cx: &DiagramContext<'_>, within: &Range<Instant>) -> Option<D
     base::sort::by_key(&mut lanes, |lane| lane[0].revision);
     let all = writes.len();
     let shown = lanes.iter().map(Vec::len).sum::<usize>();
-    answer.why = match shown == all && shown < WRITES_MAX {
-        true => t!("pod-timeline-write-count", all, length),
-        false => t!("pod-timeline-writes-shown", shown, all),
+    answer.why = if shown == all && shown < WRITES_MAX {
+        t!("pod-timeline-write-count", all, length)
+    } else {
+        t!("pod-timeline-writes-shown", shown, all)
     };
 
     let mut head = Item {
         model: axis(within, cx.now, ""),
         ..plain(HEAD, Kind::Object, t!("pod-timeline-writes"))
     };
-    let spans = writes.iter().rev().map(|write| stretch(write.at, None, StatusIcon::Plain, ""));
+    let spans = writes.iter().rev().map(|write| span(write.at, None, StatusIcon::Plain, ""));
     head.spans.extend(spans);
     let items =
         std::iter::once(head).chain(lanes.iter().map(|writes| lane(writes, &lanes))).collect();
@@ -70,21 +71,24 @@ fn lane(writes: &[&Write], all: &[Vec<&Write>]) -> Item {
     let key = |first: &Write| format!("{}#{}", key_of(first.kind, &first.key), first.revision);
     let first = writes[0];
     let (who, below) = writer(&first.actor);
-    let from = all.iter().find(|lane| lane.iter().any(|w| Some(w.revision) == cause(first)));
-    let tie = from.map(|lane| Edge {
+    let from =
+        all.iter().find(|lane| lane.iter().any(|write| Some(write.revision) == cause(first)));
+    let edge = from.map(|lane| Edge {
         to: key(lane[0]),
         word: t!("pod-timeline-after").into(),
         live: true,
     });
+
     let mut item = Item {
         parent: Some(HEAD.into()),
         rank: -first.revision,
-        spans: writes.iter().map(|write| stretch(write.at, None, StatusIcon::Plain, "")).collect(),
-        edges: tie.into_iter().collect(),
+        spans: writes.iter().map(|write| span(write.at, None, StatusIcon::Plain, "")).collect(),
+        edges: edge.into_iter().collect(),
         ..plain(&key(first), Kind::Cell, &who)
     };
-    (item.spans[0].word, item.state.word, item.state.note) =
-        (describe(first), describe(first), below.into());
+    item.spans[0].word = describe(first);
+    item.state.word = describe(first);
+    item.state.note = below.into();
     item
 }
 

@@ -15,9 +15,11 @@ use crate::world::World;
 /// Returns a binding's item, with the handle that deletes it unless the cluster needs the binding.
 pub fn binding_item(binding: &dyn Resource, key: &Key, subjects: &[Subject]) -> Item {
     let mut item = of_object(binding, key);
-    let delete = item.delete_handle().filter(|_| !is_needed(binding, key, subjects));
-
-    item.handles.extend(delete.map(|delete| Handle { kind: HandleKind::RemoveBinding, ..delete }));
+    if !is_needed(binding, key, subjects)
+        && let Some(delete) = item.delete_handle()
+    {
+        item.handles.push(Handle { kind: HandleKind::RemoveBinding, ..delete });
+    }
     item.is_deletable = false;
     item
 }
@@ -37,7 +39,8 @@ fn is_needed(binding: &dyn Resource, key: &Key, subjects: &[Subject]) -> bool {
 /// Returns the handle that binds a row's subject to its role in another namespace, which is the
 /// handle's target. Returns `None` if the subject already has the role there.
 pub fn bind(world: &World, rows: &[Row<'_>], row: &Row<'_>, namespace: &Str) -> Option<Handle> {
-    let (grant, subject) = (&row.grant, row.subject);
+    let grant = &row.grant;
+    let subject = row.subject;
     let is_granted = rows.iter().any(|other| {
         ["", namespace.as_str()].contains(&other.item.namespace.as_str())
             && other.is_same_subject(row)

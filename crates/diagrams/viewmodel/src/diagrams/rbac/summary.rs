@@ -32,7 +32,7 @@ struct Example<'a> {
 }
 
 /// Returns the summary. A missing role comes first, and then a request that is denied somewhere.
-pub fn of<'a>(cx: &DiagramContext<'_>, rows: &[Row<'a>], spaces: &[Str]) -> Summary<'a> {
+pub fn of<'a>(cx: &DiagramContext<'_>, rows: &[Row<'a>], namespaces: &[Str]) -> Summary<'a> {
     let Some(first) = rows.first() else {
         let count = cx.world.count("RoleBinding") + cx.world.count("ClusterRoleBinding");
         let answer = says(t!("summary-rbac-none", count));
@@ -43,20 +43,24 @@ pub fn of<'a>(cx: &DiagramContext<'_>, rows: &[Row<'a>], spaces: &[Str]) -> Summ
     }
 
     let mut namespaced = rows.iter().filter(|row| !row.item.namespace.is_empty()).take(TRIED_MAX);
-    let denied = namespaced.find_map(|row| denied(cx, row, spaces));
+    let denied = namespaced.find_map(|row| denied(cx, row, namespaces));
     denied.or_else(|| allowed(cx, first)).unwrap_or_else(|| binding(first))
 }
 
 /// Names the first namespace in which the subject can't do what the row allows in its own.
-fn denied<'a>(cx: &DiagramContext<'_>, row: &Row<'a>, spaces: &[Str]) -> Option<Summary<'a>> {
+fn denied<'a>(cx: &DiagramContext<'_>, row: &Row<'a>, namespaces: &[Str]) -> Option<Summary<'a>> {
     let example = Example::of(row)?;
     let own = &row.item.namespace;
-    example.is_allowed(cx, row, own)?.then_some(())?;
-    let others = spaces.iter().filter(|space| *space != own.as_str());
+    if !example.is_allowed(cx, row, own)? {
+        return None;
+    }
+
+    let others = namespaces.iter().filter(|space| *space != own.as_str());
     let space = others.take(TRIED_MAX).find(|it| example.is_allowed(cx, row, it) == Some(false))?;
 
     let Grant { subject: who, role, .. } = &row.grant;
-    let (verb, what) = (example.verb, example.target());
+    let verb = example.verb;
+    let what = example.target();
     let table = AccessTable {
         request: format!("{verb} {what} in {space}"),
         denied: Some((row.item.key.clone(), space.to_string())),
@@ -70,9 +74,12 @@ fn denied<'a>(cx: &DiagramContext<'_>, row: &Row<'a>, spaces: &[Str]) -> Option<
 fn allowed<'a>(cx: &DiagramContext<'_>, row: &Row<'a>) -> Option<Summary<'a>> {
     let example = Example::of(row)?;
     let space = row.item.namespace.as_str();
-    example.is_allowed(cx, row, space)?.then_some(())?;
+    if !example.is_allowed(cx, row, space)? {
+        return None;
+    }
 
-    let (verb, what) = (example.verb, example.target());
+    let verb = example.verb;
+    let what = example.target();
     let scope = if space.is_empty() { "cluster" } else { "namespace" };
     let text = t!("summary-rbac-allowed", who = row.grant.subject, verb, what, scope, space);
     let request = format!("{verb} {what}");

@@ -28,6 +28,8 @@ const HISTORY: Duration = Duration::secs(600);
 /// The maximum number of files sent, and of former Pods on the time axis.
 const FILES_MAX: usize = 12;
 const FORMER_PODS_MAX: usize = 5;
+/// API timestamps are rounded down to seconds.
+const ROUNDING: Duration = Duration::secs(1);
 
 /// A Pod that mounted the claim, and is terminating or deleted.
 struct FormerPod<'a> {
@@ -59,8 +61,10 @@ pub fn items(cx: &DiagramContext<'_>, users: &Users<'_>, featured: &Featured) ->
         _ => None,
     };
 
-    let is_current = matches!(featured, Featured::Claim(_));
-    let pods = key.as_ref().filter(|_| is_current).and_then(|key| users.get(key));
+    let pods = match featured {
+        Featured::Claim(key) => users.get(key),
+        _ => None,
+    };
     let pods = pods.map_or(&[][..], Vec::as_slice);
     let pod = featured_pod(pods);
     let former = key.as_ref().map(|key| former_pods(cx, key, pods, pod)).unwrap_or_default();
@@ -247,8 +251,7 @@ fn add_files(
     };
     // Files that the replacement wrote while the old Pod was terminating prove nothing.
     let deleted = former.first().filter(had_same_disk).and_then(|former| former.deleted);
-    let cutoff =
-        deleted.map(|at| pod.map_or(at, |pod| at.min(created(&pod.metadata) + Duration::secs(1))));
+    let cutoff = deleted.map(|at| pod.map_or(at, |pod| at.min(created(&pod.metadata) + ROUNDING)));
 
     chain.file_count = entries.len() as u32;
     chain.files = Some(newest_files(entries, cutoff));
@@ -297,9 +300,9 @@ fn add_history(
     spans.extend(pod.map(|pod| span(pod, None, pod_state(pod).mark)));
 
     // A replacement is created while the Pod before it is still terminating.
-    for at in 1..spans.len() {
-        let next = spans[at].from;
-        spans[at - 1].to = Some(spans[at - 1].to.map_or(next, |to| to.min(next)));
+    for index in 1..spans.len() {
+        let next = spans[index].from;
+        spans[index - 1].to = Some(spans[index - 1].to.map_or(next, |to| to.min(next)));
     }
 
     let now = micros(cx.now);

@@ -92,16 +92,28 @@ fn all(world: &World, users: &Users<'_>) -> Vec<Featured> {
     claims.chain(volumes.map(|(key, _)| Featured::Volume(key.clone()))).collect()
 }
 
-/// Rates how much something needs attention.
-fn urgency(world: &World, users: &Users<'_>, featured: &Featured) -> u8 {
-    let Featured::Claim(key) = featured else { return 0 };
-    let Some(claim) = world.get::<PersistentVolumeClaim>(key) else { return 4 };
+/// How much a claim or volume needs attention, from the least to the most.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Urgency {
+    None,
+    PodHasProblem,
+    AwaitsPod,
+    Broken,
+    Missing,
+}
+
+fn urgency(world: &World, users: &Users<'_>, featured: &Featured) -> Urgency {
+    let Featured::Claim(key) = featured else { return Urgency::None };
+    let Some(claim) = world.get::<PersistentVolumeClaim>(key) else { return Urgency::Missing };
 
     let pods = users.get(key).map_or(&[][..], Vec::as_slice);
     match verdict(world, users, claim).state {
-        ClaimState::Lost | ClaimState::MissingClass | ClaimState::NoVolume { .. } => 3,
-        ClaimState::AwaitsConsumer if pods.is_empty() => 2,
-        _ => u8::from(pods.iter().any(|pod| pod_problem(pod).is_some())),
+        ClaimState::Lost | ClaimState::MissingClass | ClaimState::NoVolume { .. } => {
+            Urgency::Broken
+        }
+        ClaimState::AwaitsConsumer if pods.is_empty() => Urgency::AwaitsPod,
+        _ if pods.iter().any(|pod| pod_problem(pod).is_some()) => Urgency::PodHasProblem,
+        _ => Urgency::None,
     }
 }
 
@@ -152,6 +164,6 @@ fn of_volume(cx: &DiagramContext<'_>, key: &Key) -> Option<Featured> {
         return reclaimed::volume_of(cx, &claim).map(|_| Featured::Reclaimed(claim));
     };
 
-    let claim = claim_of(volume).filter(|_| !is_unclaimed(world, volume));
+    let claim = if is_unclaimed(world, volume) { None } else { claim_of(volume) };
     Some(claim.map_or_else(|| Featured::Volume(key.clone()), Featured::Claim))
 }

@@ -62,8 +62,11 @@ pub fn answer(cx: &DiagramContext<'_>, users: &Users<'_>, featured: Option<&Feat
             count(StatusIcon::Pending)
         }
         ClaimState::Lost | ClaimState::MissingClass | ClaimState::NoVolume { .. } => {
-            let repair =
-                missing_class(world, subject).filter(|_| *state == ClaimState::MissingClass);
+            let repair = if *state == ClaimState::MissingClass {
+                missing_class(world, subject)
+            } else {
+                None
+            };
             let fix = repair.and_then(|repair| cx.tried(t!("storage-view-create-class"), repair));
             let line = format!("kubectl describe pvc {name}{}", in_namespace(&subject.namespace));
             let help = fix.unwrap_or_else(|| query(t!("storage-view-describe"), line));

@@ -53,7 +53,9 @@ pub fn changes(report: &RequestReport) -> Vec<Change> {
     compare(&[], &before.to_json(), &after.to_json(), &mut changes);
 
     if is_secret(report) {
-        changes.iter_mut().for_each(|change| change.value = Json::Null);
+        for change in changes.iter_mut() {
+            change.value = Json::Null;
+        }
     }
     changes
 }
@@ -83,6 +85,7 @@ pub fn words(changes: &[Change]) -> Vec<String> {
     groups.into_iter().map(line).collect()
 }
 
+/// Appends the differences between two values at `path` to `changes`.
 fn compare(path: &[Str], old: &Json, new: &Json, changes: &mut Vec<Change>) {
     if old == new || path.last().is_some_and(|field| field == "managedFields") {
         return;

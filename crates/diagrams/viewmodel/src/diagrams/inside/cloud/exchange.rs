@@ -63,9 +63,10 @@ impl<'a> Exchange<'a> {
                     let is_first = write.take().is_some();
                     call = Some(Call { request: &asked.0, response, is_first });
                 }
-                // A deleted Service is gone once its finalizer is, so that its status can't be written.
+                // A deleted Service is gone once its finalizer is, so that its status can't be
+                // written.
                 Action::Write(later) if write.is_none() || later.result.is_ok() => {
-                    write = Some(later)
+                    write = Some(later);
                 }
                 Action::Write(_) => {}
             }

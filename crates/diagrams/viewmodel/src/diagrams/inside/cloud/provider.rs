@@ -64,23 +64,14 @@ pub fn items(inside: &Inside<'_>, cloud: &Cloud, wanted: Wanted<'_>) -> Vec<Item
 
 fn provider_item(cloud: &Cloud) -> Item {
     let key = component_key(cloud.provider().name(), "");
-    let (state, handle) = match cloud.is_reachable() {
-        true => (
-            state(StatusIcon::Ready, t!("cloud-reachable")),
-            Handle::fault(
-                HandleKind::Unplug,
-                t!("cloud-handle-cut").into(),
-                Fault::Unplug(key.clone()),
-            ),
-        ),
-        false => (
-            state(StatusIcon::Off, t!("cloud-unreachable")),
-            Handle::fault(
-                HandleKind::Plug,
-                t!("cloud-handle-reconnect").into(),
-                Fault::Plug(key.clone()),
-            ),
-        ),
+    let (state, handle) = if cloud.is_reachable() {
+        let label = t!("cloud-handle-cut").into();
+        let unplug = Handle::fault(HandleKind::Unplug, label, Fault::Unplug(key.clone()));
+        (state(StatusIcon::Ready, t!("cloud-reachable")), unplug)
+    } else {
+        let label = t!("cloud-handle-reconnect").into();
+        let plug = Handle::fault(HandleKind::Plug, label, Fault::Plug(key.clone()));
+        (state(StatusIcon::Off, t!("cloud-unreachable")), plug)
     };
     Item { state, handles: vec![handle], ..plain(&key, Kind::Provider, name(cloud)) }
 }
@@ -100,19 +91,20 @@ fn balancer_item(cloud: &Cloud, provider: &str, wanted: Wanted<'_>) -> (Item, Ba
 
     let spec = &balancer.spec;
     let in_use = if balancer.active { balancer.in_use() } else { Default::default() };
-    let (count, total) = (in_use.len(), spec.nodes.len());
+    let count = in_use.len();
+    let total = spec.nodes.len();
 
     // One that fails open uses all targets when none is healthy, and UDP ports aren't checked.
     let is_checked = spec.health_port != 0
         || spec.ports.iter().any(|port| port.protocol != "UDP" && port.node_port != 0);
     let knows_health = is_checked && !(balancer.shape.fails_open && count == total);
-    let (mark, word) = match (balancer.active, knows_health) {
-        (false, _) => (StatusIcon::Creating, t!("cloud-being-created").into()),
-        (true, false) => (StatusIcon::Ready, t!("cloud-targets-in-use", count, total)),
-        (true, true) => {
-            let mark = if count == total { StatusIcon::Ready } else { StatusIcon::NotReady };
-            (mark, t!("cloud-targets-healthy", count, total))
-        }
+    let (mark, word) = if !balancer.active {
+        (StatusIcon::Creating, t!("cloud-being-created").into())
+    } else if knows_health {
+        let mark = if count == total { StatusIcon::Ready } else { StatusIcon::NotReady };
+        (mark, t!("cloud-targets-healthy", count, total))
+    } else {
+        (StatusIcon::Ready, t!("cloud-targets-in-use", count, total))
     };
 
     let address = balancer.address();
@@ -125,7 +117,8 @@ fn balancer_item(cloud: &Cloud, provider: &str, wanted: Wanted<'_>) -> (Item, Ba
         fact(t!("cloud-fact-port"), format!("{}:{}/{}", port.port, port.node_port, port.protocol))
     }));
 
-    let owner = spec.service.rsplit('/').next().filter(|_| own.is_none());
+    // Another Service's load balancer says whose it is.
+    let owner = if own.is_none() { spec.service.rsplit('/').next() } else { None };
     let drawn = Balancer {
         is_active: balancer.active,
         ports: spec.ports.first().map(|port| (port.port, port.node_port)),
@@ -163,14 +156,17 @@ fn machine_items(inside: &Inside<'_>, cloud: &Cloud, backends: &Backends) -> Vec
             _ if !has_node => state(StatusIcon::Creating, t!("cloud-machine-without-node")),
             _ => state(StatusIcon::Plain, t!("cloud-machine-no-target")),
         };
-        let (label, fault) = match is_on {
-            true => (t!("controllers-handle-power-off", name), Fault::NodeOff(key.clone())),
-            false => (t!("cloud-handle-power-on", name), Fault::NodeOn(key.clone())),
+        let (label, fault) = if is_on {
+            (t!("controllers-handle-power-off", name), Fault::NodeOff(key.clone()))
+        } else {
+            (t!("cloud-handle-power-on", name), Fault::NodeOn(key.clone()))
         };
         let power = Handle::fault(HandleKind::Power, label, fault);
 
         let mut facts = vec![fact("VM", format!("{} {}", machine.id, machine.type_.name))];
-        facts.extend((!machine.zone.is_empty()).then(|| fact("Zone", machine.zone.as_str())));
+        if !machine.zone.is_empty() {
+            facts.push(fact("Zone", machine.zone.as_str()));
+        }
         items.push(Item {
             state,
             rank: -(machine.number as i64),

@@ -21,9 +21,10 @@ pub fn wants_balancer(service: &Service) -> bool {
 pub fn is_waiting(service: &Service) -> bool {
     let is_wanted = wants_balancer(service) && service.metadata.deletion_timestamp.is_none();
     let holds_balancer = |name: &base::Str| name == "service.kubernetes.io/load-balancer-cleanup";
-    match is_wanted {
-        true => service.status.load_balancer.ingress.is_empty(),
-        false => service.metadata.finalizers.iter().any(holds_balancer),
+    if is_wanted {
+        service.status.load_balancer.ingress.is_empty()
+    } else {
+        service.metadata.finalizers.iter().any(holds_balancer)
     }
 }
 
@@ -32,7 +33,8 @@ pub fn waiting<'a>(inside: &Inside<'a>) -> impl Iterator<Item = &'a Key> {
     inside.cx.world.all::<Service>().filter(|(_, service)| is_waiting(service)).map(|(key, _)| key)
 }
 
-/// Returns the first of the user's Services that wants a load balancer, or else that could have one.
+/// Returns the first of the user's Services that wants a load balancer, or else that could have
+/// one.
 pub fn first_of_user(inside: &Inside<'_>) -> Option<Key> {
     let services = inside.cx.world.all::<Service>().filter(|(key, service)| {
         !is_system(&key.namespace) && key.name != "kubernetes" && can_have_balancer(service)

@@ -49,9 +49,10 @@ pub fn item(reconcile: Option<&Reconcile<'_>>) -> Item {
         Some(None) => (Comparison::None, t!("controllers-reports-none")),
         None => (Comparison::None, t!("controllers-waits")),
     };
-    let word = match reconcile.is_some_and(|reconcile| reconcile.is_later) {
-        true => t!("controllers-compared-again", unit = word),
-        false => word.into(),
+    let word = if reconcile.is_some_and(|reconcile| reconcile.is_later) {
+        t!("controllers-compared-again", unit = word)
+    } else {
+        word.into()
     };
     let finding = reconcile.and_then(|reconcile| reconcile.finding.as_ref());
 
@@ -113,7 +114,8 @@ fn of_count(of: Counted, desired: i64, current: i64, writes: &Writes<'_>) -> Fin
     };
 
     let reported = Reported::Count { of, desired, current };
-    let (desired, current) = (desired.max(0) as u32, current.max(0) as u32);
+    let desired = desired.max(0) as u32;
+    let current = current.max(0) as u32;
     Finding {
         reported,
         model: Comparison::Count { desired, current, change: change as i32 },
@@ -129,9 +131,10 @@ fn of_schedule(due: Instant, last: Option<Instant>, writes: &Writes<'_>, now: In
     let is_due = last != Some(due);
     let due = time_label(due, now);
     let last_started = last.map_or(t!("controllers-never").into(), |at| time_label(at, now));
-    let (verdict, clause) = match is_due {
-        true => (t!("controllers-run-due"), t!("controllers-found-due", time = due)),
-        false => (t!("controllers-equal"), t!("controllers-found-started", time = due)),
+    let (verdict, clause) = if is_due {
+        (t!("controllers-run-due"), t!("controllers-found-due", time = due))
+    } else {
+        (t!("controllers-equal"), t!("controllers-found-started", time = due))
     };
 
     Finding {
@@ -147,9 +150,10 @@ fn of_schedule(due: Instant, last: Option<Instant>, writes: &Writes<'_>, now: In
 fn of_heartbeat(grace: Duration, age: Duration, writes: &Writes<'_>) -> Finding {
     let [grace_s, age_s] = [grace, age].map(|span| span.as_secs_f64() as u32);
     let is_late = age >= grace;
-    let (verdict, clause) = match is_late {
-        true => (t!("controllers-late"), t!("controllers-found-late", seconds = age_s)),
-        false => (t!("controllers-in-time"), t!("controllers-found-heartbeat", seconds = age_s)),
+    let (verdict, clause) = if is_late {
+        (t!("controllers-late"), t!("controllers-found-late", seconds = age_s))
+    } else {
+        (t!("controllers-in-time"), t!("controllers-found-heartbeat", seconds = age_s))
     };
 
     Finding {

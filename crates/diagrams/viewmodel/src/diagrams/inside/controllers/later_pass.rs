@@ -28,11 +28,10 @@ pub fn after(inside: &Inside<'_>, acted: &Decision) -> Option<Arc<Decision>> {
 
     let key = report.key.clone();
     let has_key = move |pass: &Decision| reconciliation_of(pass).is_some_and(|it| it.key == key);
-    let pass = match has_key(&latest) {
-        true => latest,
-        false => {
-            inside.latest(passes.after(acted.position).filter(report.key.to_string(), has_key))?
-        }
+    let pass = if has_key(&latest) {
+        latest
+    } else {
+        inside.latest(passes.after(acted.position).filter(report.key.to_string(), has_key))?
     };
     let later = reconciliation_of(&pass)?;
     (later.is_routine() && !later.comparisons.is_empty()).then_some(pass)

@@ -16,17 +16,24 @@ const LIT_FOR: Duration = Duration::secs(10);
 /// The number of recent writes that are searched for their controllers.
 const WRITES_MAX: usize = 1_000;
 
-/// The controllers that are always listed: each one's name, its label, and the kind of its keys.
-const FEATURED: [(&str, &str, Option<&str>); 9] = [
-    ("deployment-controller", "Deployment", Some("Deployment")),
-    (REPLICA_SET, "ReplicaSet", Some("ReplicaSet")),
-    ("endpoint-slice-controller", "EndpointSlice", Some("Service")),
-    ("statefulset-controller", "StatefulSet", Some("StatefulSet")),
-    ("daemon-set-controller", "DaemonSet", Some("DaemonSet")),
-    ("job-controller", "Job", Some("Job")),
-    ("cronjob-controller", "CronJob", Some("CronJob")),
-    ("node-lifecycle-controller", "Node lifecycle", Some("Node")),
-    ("generic-garbage-collector", "Garbage collector", None),
+/// A controller that is always listed.
+struct Featured {
+    name: &'static str,
+    label: &'static str,
+    /// The kind of its keys, if it reports its comparisons.
+    kind: Option<&'static str>,
+}
+
+const FEATURED: [Featured; 9] = [
+    Featured { name: "deployment-controller", label: "Deployment", kind: Some("Deployment") },
+    Featured { name: REPLICA_SET, label: "ReplicaSet", kind: Some("ReplicaSet") },
+    Featured { name: "endpoint-slice-controller", label: "EndpointSlice", kind: Some("Service") },
+    Featured { name: "statefulset-controller", label: "StatefulSet", kind: Some("StatefulSet") },
+    Featured { name: "daemon-set-controller", label: "DaemonSet", kind: Some("DaemonSet") },
+    Featured { name: "job-controller", label: "Job", kind: Some("Job") },
+    Featured { name: "cronjob-controller", label: "CronJob", kind: Some("CronJob") },
+    Featured { name: "node-lifecycle-controller", label: "Node lifecycle", kind: Some("Node") },
+    Featured { name: "generic-garbage-collector", label: "Garbage collector", kind: None },
 ];
 
 /// The words of other controllers' names that a label spells differently.
@@ -72,12 +79,13 @@ pub fn names(cluster: &Cluster) -> Vec<&'static str> {
 
 /// Returns the controller that reconciles a kind, if it reports its comparisons.
 pub fn controller_of(kind: &str) -> Option<&'static str> {
-    FEATURED.iter().find(|(.., known)| *known == Some(kind)).map(|(name, ..)| *name)
+    let featured = FEATURED.iter().find(|featured| featured.kind == Some(kind))?;
+    Some(featured.name)
 }
 
 /// Returns the kind of a controller's keys, if it reports its comparisons.
 pub fn kind_of(controller: &str) -> Option<&'static str> {
-    FEATURED[featured_index(controller)?].2
+    FEATURED[featured_index(controller)?].kind
 }
 
 /// Returns the items of all controllers, or of the featured ones and those that matter now.
@@ -92,15 +100,18 @@ pub fn items(inside: &Inside<'_>, names: &[&str], open: &str, lists_all: bool) -
         let has_written = writers.contains(name);
         let mut facts = vec![fact(t!("controllers-fact-name"), *name)];
         let is_addon = ["csi-", "provisioner", "path"].iter().any(|word| name.contains(word));
-        facts.extend(is_addon.then(|| fact(t!("controllers-fact-note"), t!("controllers-addon"))));
+        if is_addon {
+            facts.push(fact(t!("controllers-fact-note"), t!("controllers-addon")));
+        }
 
         let label = label(name);
         Item {
             parent: Some(component_key(COMPONENT, "")),
             spoken: t!("controllers-controller", name = label),
-            state: match has_written {
-                true => state(StatusIcon::Ready, t!("controllers-has-written")),
-                false => state(StatusIcon::Plain, ""),
+            state: if has_written {
+                state(StatusIcon::Ready, t!("controllers-has-written"))
+            } else {
+                state(StatusIcon::Plain, "")
             },
             rank: -index,
             model: model(Part::Controller { is_open: *name == open, has_written }),
@@ -112,12 +123,12 @@ pub fn items(inside: &Inside<'_>, names: &[&str], open: &str, lists_all: bool) -
 }
 
 fn featured_index(controller: &str) -> Option<usize> {
-    FEATURED.iter().position(|(name, ..)| *name == controller)
+    FEATURED.iter().position(|featured| featured.name == controller)
 }
 
 fn label(controller: &str) -> String {
     if let Some(index) = featured_index(controller) {
-        return FEATURED[index].1.into();
+        return FEATURED[index].label.into();
     }
 
     // A provisioner's name starts with its vendor's domain.

@@ -23,6 +23,9 @@ use crate::world::World;
 
 /// The number of dependents that are sent.
 const DEPENDENTS_MAX: usize = 8;
+/// The lengths of the template's hash and of the random suffix in the name of a Deployment's Pod.
+const HASH_LEN_MIN: usize = 8;
+const SUFFIX_LEN: usize = 5;
 
 /// A workload's replicas in its spec and in its status.
 pub struct Replicas {
@@ -50,8 +53,8 @@ pub fn subject_of(inside: &Inside<'_>, reconcile: &Reconcile<'_>) -> Option<Subj
     Some(Subject { kind, key })
 }
 
-/// Returns the object to show without a decision: the one in focus, one whose change is waiting, the
-/// last one that was reconciled, or any of the user's that the controller is in charge of.
+/// Returns the object to show without a decision: the one in focus, one whose change is waiting,
+/// the last one that was reconciled, or any of the user's that the controller is in charge of.
 pub fn idle_subject(
     inside: &Inside<'_>,
     selection: &Selection,
@@ -99,7 +102,7 @@ pub fn items(
     reconcile: Option<&Reconcile<'_>>,
     has_later_pass: bool,
 ) -> Vec<Item> {
-    let writes = reconcile.map_or(&[][..], |reconcile| &reconcile.writes.each);
+    let writes = reconcile.map_or(&[][..], |reconcile| &reconcile.writes.all);
     let subject = subject.and_then(Reference::of);
     let owner = subject.as_ref().and_then(|subject| owner_of(inside, subject));
     let chain = [(&owner, Role::Owner), (&subject, Role::Subject)];
@@ -130,8 +133,9 @@ pub fn items(
         }
 
         let mut item = Card::new(inside, &reference, Role::Dependent, write).into_item();
-        if let Some(state) =
-            write.filter(|_| !has_later_pass).and_then(|it| new_pod_state(inside, it))
+        if !has_later_pass
+            && let Some(write) = write
+            && let Some(state) = new_pod_state(inside, write)
         {
             item.state = state;
         }
@@ -144,7 +148,11 @@ pub fn items(
 /// Returns the status that a Pod had when a write created it.
 fn new_pod_state(inside: &Inside<'_>, write: &Write<'_>) -> Option<State> {
     let WriteResult { kind, key, result, .. } = write.report;
-    let revision = result.as_ref().ok()?.filter(|_| write.verb == Verb::Create)?;
+    if write.verb != Verb::Create {
+        return None;
+    }
+
+    let revision = (*result.as_ref().ok()?)?;
     let created = Versions::at(inside.cluster, kind, key, revision)?.after?;
     created.get::<Pod>().map(pod_state)
 }
@@ -170,19 +178,24 @@ struct Card {
 }
 
 impl Card {
-    fn new(inside: &Inside<'_>, at: &Reference, role: Role, write: Option<&Write<'_>>) -> Card {
+    fn new(
+        inside: &Inside<'_>,
+        reference: &Reference,
+        role: Role,
+        write: Option<&Write<'_>>,
+    ) -> Card {
         let error = write.and_then(|write| write.report.result.as_ref().err());
         let is_uncreated = error.is_some() && write.is_some_and(|it| it.verb == Verb::Create);
-        let object = at.read(inside);
+        let object = reference.read(inside);
         let mut item = match &object {
             Some(object) => match object.get::<Pod>() {
                 Some(pod) => of_pod(pod),
-                None => of_object(object.resource(), &at.key),
+                None => of_object(object.resource(), &reference.key),
             },
             None if is_uncreated => {
-                at.absent_item(StatusIcon::Failed, t!("controllers-not-created"))
+                reference.absent_item(StatusIcon::Failed, t!("controllers-not-created"))
             }
-            None => at.absent_item(StatusIcon::Off, t!("object-status-deleted")),
+            None => reference.absent_item(StatusIcon::Off, t!("object-status-deleted")),
         };
         item.parent = Some(component_key("kube-apiserver", ""));
         if let Some(node) = object.as_ref().and_then(Object::get::<Node>) {
@@ -199,18 +212,19 @@ impl Card {
         if notes.is_empty() {
             notes.extend(count.map(|count| t!("controllers-count-replicas", count)));
         }
-        let is_scalable = matches!(at.kind.kind, "Deployment" | "StatefulSet")
-            || at.kind.kind == "ReplicaSet" && owner_of(inside, at).is_none();
-        let count = count.filter(|_| is_scalable && role != Role::Dependent);
+        let is_scalable = matches!(reference.kind.kind, "Deployment" | "StatefulSet")
+            || reference.kind.kind == "ReplicaSet" && owner_of(inside, reference).is_none();
+        let count = if is_scalable && role != Role::Dependent { count } else { None };
         if let Some(count) = count {
-            let settled = inside.cx.world.object(at.kind.kind, &at.key).and_then(replicas);
-            let target = Target { resource: at.kind.singular, key: &at.key };
+            let settled =
+                inside.cx.world.object(reference.kind.kind, &reference.key).and_then(replicas);
+            let target = Target { resource: reference.kind.singular, key: &reference.key };
             item.handles.push(replicas_slider(target, count, settled.unwrap_or(count)));
         }
 
         let model = model::Object {
             role,
-            kind: at.kind.kind.into(),
+            kind: reference.kind.kind.into(),
             replicas: count.map(|count| count as u32),
             notes,
             write: write.map(|write| write.verb),
@@ -265,8 +279,8 @@ impl Reference {
 pub fn without_hash(name: &str) -> Option<String> {
     let (prefix, suffix) = name.rsplit_once('-')?;
     let (workload, hash) = prefix.rsplit_once('-')?;
-    let is_hash = hash.len() >= 8 && hash.contains(|c: char| c.is_ascii_digit());
-    (is_hash && suffix.len() == 5).then(|| format!("{workload}-…{suffix}"))
+    let is_hash = hash.len() >= HASH_LEN_MIN && hash.contains(|c: char| c.is_ascii_digit());
+    (is_hash && suffix.len() == SUFFIX_LEN).then(|| format!("{workload}-…{suffix}"))
 }
 
 fn read(inside: &Inside<'_>, subject: &Subject) -> Option<Object> {
@@ -292,8 +306,9 @@ fn subject_notes(
     reconcile: Option<&Reconcile<'_>>,
 ) -> Vec<String> {
     let Some(Reconcile { change, .. }) = reconcile else {
+        // Only an owned object's replicas are a note, because the others have a slider.
         let is_owned = owner_of(inside, subject).is_some();
-        let count = subject.read(inside).as_ref().and_then(replicas).filter(|_| is_owned);
+        let count = if is_owned { subject.read(inside).as_ref().and_then(replicas) } else { None };
         return Vec::from_iter(count.map(|count| t!("controllers-count-replicas", count)));
     };
 

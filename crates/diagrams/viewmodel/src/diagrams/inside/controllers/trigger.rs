@@ -38,8 +38,9 @@ impl Versions {
         key: &Key,
         revision: i64,
     ) -> Option<Versions> {
-        let at = |revision| cluster.server().get_at(kind, &key.namespace, &key.name, revision).ok();
-        Some(Versions { before: at(revision - 1)?, after: at(revision)? })
+        let read =
+            |revision| cluster.server().get_at(kind, &key.namespace, &key.name, revision).ok();
+        Some(Versions { before: read(revision - 1)?, after: read(revision)? })
     }
 
     /// Returns the event of the write, and what it changed if that has a name.
@@ -72,7 +73,8 @@ impl Change {
                 Trigger::Timer => t!("controllers-trigger-timer"),
                 _ => t!("controllers-trigger-unknown"),
             };
-            let (brief, detail) = (event.to_owned(), event.to_owned());
+            let brief = event.to_owned();
+            let detail = event.to_owned();
             return Change { object: None, name: String::new(), event, brief, detail };
         };
 

@@ -18,8 +18,8 @@ const WORKLOAD_KINDS: [&str; 5] = ["Node", "Pod", "ReplicaSet", "Job", "Endpoint
 
 /// The writes of a reconcile.
 pub struct Writes<'a> {
-    /// Each write, the most telling first.
-    pub each: Vec<Write<'a>>,
+    /// The writes, the most telling first.
+    pub all: Vec<Write<'a>>,
     /// Their counts by verb and kind, in the same order.
     groups: Vec<Group>,
 }
@@ -45,24 +45,26 @@ pub struct Group {
 
 impl<'a> Writes<'a> {
     pub fn of(cluster: &Cluster, report: &'a Reconciliation) -> Writes<'a> {
-        let mut each: Vec<Write<'a>> = report.writes().map(|it| Write::new(cluster, it)).collect();
-        base::sort::by_key(&mut each, |write| {
+        let mut all: Vec<Write<'a>> = report.writes().map(|it| Write::new(cluster, it)).collect();
+        base::sort::by_key(&mut all, |write| {
             let kind = WORKLOAD_KINDS.iter().position(|kind| *kind == write.report.kind.kind);
             let is_success = write.report.result.is_ok();
             (write.verb == Verb::Status, kind.is_none(), write.verb, kind, is_success)
         });
 
-        // An object that was written twice, such as a Node's status and then its taints, counts once.
+        // An object that was written twice, such as a Node's status and then its taints, counts
+        // once.
         let mut written = BTreeSet::new();
-        each.retain(|Write { report, verb, .. }| {
+        all.retain(|Write { report, verb, .. }| {
             report.result.is_err()
                 || *verb == Verb::Scale
                 || written.insert((*verb, report.kind.kind, report.key.clone()))
         });
 
         let mut groups: Vec<Group> = Vec::new();
-        for write in &each {
-            let (verb, kind) = (write.verb, write.report.kind);
+        for write in &all {
+            let verb = write.verb;
+            let kind = write.report.kind;
             let known = groups.iter().position(|group| group.verb == verb && group.kind == kind);
             let index = known.unwrap_or_else(|| {
                 let message = String::new();
@@ -71,7 +73,7 @@ impl<'a> Writes<'a> {
             });
             groups[index].count(write);
         }
-        Writes { each, groups }
+        Writes { all, groups }
     }
 
     /// Returns the writes that say the most about the reconcile.
@@ -81,13 +83,13 @@ impl<'a> Writes<'a> {
 
     /// Returns the number of Pods or replicas that a reconcile added, less those that it removed.
     pub fn net_change(&self) -> i64 {
-        let succeeded = self.each.iter().filter(|write| write.report.result.is_ok());
+        let succeeded = self.all.iter().filter(|write| write.report.result.is_ok());
         succeeded.map(Write::change).sum()
     }
 
     /// Like [`Writes::net_change`], with the writes that failed.
     pub fn attempted_change(&self) -> i64 {
-        self.each.iter().map(Write::change).sum()
+        self.all.iter().map(Write::change).sum()
     }
 
     /// Returns the status of the Act stage. Its note is a shorter form.
@@ -158,7 +160,8 @@ impl<'a> Write<'a> {
 }
 
 impl Group {
-    /// Returns whether the writes can follow from a comparison, unlike those of a ControllerRevision.
+    /// Returns whether the writes can follow from a comparison, unlike those of a
+    /// ControllerRevision.
     pub fn is_of_workload(&self) -> bool {
         self.verb == Verb::Status || WORKLOAD_KINDS.contains(&self.kind.kind)
     }

@@ -1,8 +1,8 @@
 //! Chooses the write that the etcd diagram is about, and the revisions around it.
 //!
-//! Leases and Events would push a user's write out of five consecutive columns within seconds. So that
-//! write keeps its column, beside the writes that it led to and the newest revision. Stepping shows
-//! consecutive revisions.
+//! Leases and Events would push a user's write out of five consecutive columns within seconds. So
+//! that write keeps its column, beside the writes that it led to and the newest revision. Stepping
+//! shows consecutive revisions.
 
 use std::sync::Arc;
 
@@ -28,6 +28,8 @@ const LOOK_BACK: usize = 50_000;
 const REPLAYED_AGE_MAX: Duration = Duration::secs(300);
 /// The most nodes whose heartbeats are slow enough to follow one by one.
 const QUIET_NODES_MAX: usize = 16;
+/// In a larger cluster, the newest column skips about one revision for this many nodes.
+const NODES_PER_STRIDE: i64 = 4;
 
 /// What the diagram shows.
 pub struct Selection<'a> {
@@ -81,7 +83,7 @@ impl<'a> Selection<'a> {
 
         let steps = steps(inside, Some(kind));
         let recent = shown.filter(|write| inside.cluster.now() - write.time < REPLAYED_AGE_MAX);
-        let decision = recent.and_then(|_| inside.latest(steps.clone()));
+        let decision = if recent.is_some() { inside.latest(steps.clone()) } else { None };
         Selection { decision, shown, columns, kind: Some(kind), steps }
     }
 
@@ -97,7 +99,10 @@ impl<'a> Selection<'a> {
         let newest = server.revision() - server.revision() % stride;
         let shown = decision.as_deref().and_then(|decision| write_of(server, decision));
         let shown = shown.or(server.cause_of(newest));
-        let last = shown.filter(|_| !is_current).map_or(newest, |write| write.revision);
+        let last = match shown {
+            Some(write) if !is_current => write.revision,
+            _ => newest,
+        };
         let columns = match held.as_deref().and_then(|held| write_of(server, held)) {
             Some(held) => around(server, held, last),
             None => ending_at(server, last, None),
@@ -134,11 +139,12 @@ fn newest_write(inside: &Inside<'_>, stride: i64) -> Option<Arc<Decision>> {
     }))
 }
 
-/// Returns the step in which the newest column advances, so that heartbeats change it every few seconds.
+/// Returns the step in which the newest column advances, so that heartbeats change it every few
+/// seconds.
 fn stride(inside: &Inside<'_>) -> i64 {
     match inside.cx.world.count("Node") {
         ..=QUIET_NODES_MAX => 1,
-        nodes => nodes.next_power_of_two() as i64 / 4,
+        nodes => nodes.next_power_of_two() as i64 / NODES_PER_STRIDE,
     }
 }
 
@@ -177,16 +183,16 @@ fn ending_at<'a>(
 
 /// Returns a write, the revision `last`, and the writes nearest to the first, notable ones first.
 fn around<'a>(server: &'a ApiServer, held: &'a WriteRecord, last: i64) -> Vec<&'a WriteRecord> {
-    let at = |revision| server.cause_of(revision);
-    let later = (held.revision + 1..=held.revision + NEIGHBORS_MAX).filter_map(at);
-    let earlier = (held.revision - NEIGHBORS_MAX..held.revision).rev().filter_map(at);
+    let write_at = |revision| server.cause_of(revision);
+    let later = (held.revision + 1..=held.revision + NEIGHBORS_MAX).filter_map(write_at);
+    let earlier = (held.revision - NEIGHBORS_MAX..held.revision).rev().filter_map(write_at);
 
     let is_near =
         |write: &&WriteRecord| held.time < write.time + HOLD && write.time < held.time + HOLD;
     let notable = later.chain(earlier.clone()).filter(is_near).filter(|write| is_notable(write));
 
     let mut columns = BTreeMap::new();
-    for write in [held].into_iter().chain(at(last)).chain(notable).chain(earlier) {
+    for write in [held].into_iter().chain(write_at(last)).chain(notable).chain(earlier) {
         columns.insert(write.revision, write);
         if columns.len() == COLUMNS {
             break;

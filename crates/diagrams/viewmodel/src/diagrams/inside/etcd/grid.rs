@@ -147,7 +147,8 @@ enum Version {
 impl Version {
     /// Reads the key of a write at a revision.
     fn at(server: &ApiServer, write: &WriteRecord, revision: i64) -> Version {
-        let (namespace, name) = (&write.key.namespace, &write.key.name);
+        let namespace = &write.key.namespace;
+        let name = &write.key.name;
         match server.get_at(write.kind, namespace, name, revision) {
             Ok(object) => object.map_or(Version::Absent, Version::Stored),
             // Compaction keeps each key's current version.
@@ -239,7 +240,7 @@ fn effect(write: &WriteRecord, before: &Version, after: &Version) -> Effect {
         _ => return Effect::of(&[t!("etcd-written")]),
     };
 
-    let new = after.object().filter(|_| !is_heartbeat);
+    let new = if is_heartbeat { None } else { after.object() };
     let specific = new.and_then(|new| match before {
         Version::Stored(old) => update(old, new),
         Version::Absent => creation(new),

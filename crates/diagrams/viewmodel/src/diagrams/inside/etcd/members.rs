@@ -75,34 +75,37 @@ impl Raft {
         2 * count > self.votes.len()
     }
 
-    /// Returns the summary of members that can't commit a write, or that didn't commit the shown one.
+    /// Returns the summary of members that can't commit a write, or that didn't commit the shown
+    /// one.
     pub fn problem(&self, write: Option<&EtcdWrite>) -> Option<Answer> {
         if self.is_commit {
             return None;
         }
 
-        let (count, total) = (self.reachable(), self.votes.len());
+        let count = self.reachable();
+        let total = self.votes.len();
         let has_failed = write.is_some_and(|write| write.result.is_err());
-        Some(match (self.is_majority(count), has_failed) {
-            (_, true) => marked(StatusIcon::Failed, t!("summary-etcd-failed", count, total)),
-            (false, false) => {
-                marked(StatusIcon::Failed, t!("summary-etcd-no-quorum", count, total))
-            }
-            (true, false) if self.has_leader() => return None,
-            (true, false) => marked(StatusIcon::Pending, t!("summary-etcd-election")),
-        })
+        if has_failed {
+            Some(marked(StatusIcon::Failed, t!("summary-etcd-failed", count, total)))
+        } else if !self.is_majority(count) {
+            Some(marked(StatusIcon::Failed, t!("summary-etcd-no-quorum", count, total)))
+        } else if !self.has_leader() {
+            Some(marked(StatusIcon::Pending, t!("summary-etcd-election")))
+        } else {
+            None
+        }
     }
 
     /// Returns the summary of a stored write.
     pub fn summary(&self, revision: i64) -> Answer {
         let total = self.votes.len();
         let needed = total / 2 + 1;
-        says(match self.is_commit {
-            true if self.stored() > needed => {
-                t!("summary-etcd-exceeded", revision, count = self.stored(), needed)
-            }
-            true => t!("summary-etcd-committed", revision, count = self.stored(), total),
-            false => t!("summary-etcd-quorum", count = self.reachable(), total),
+        says(if !self.is_commit {
+            t!("summary-etcd-quorum", count = self.reachable(), total)
+        } else if self.stored() > needed {
+            t!("summary-etcd-exceeded", revision, count = self.stored(), needed)
+        } else {
+            t!("summary-etcd-committed", revision, count = self.stored(), total)
         })
     }
 
@@ -118,9 +121,10 @@ impl Raft {
         let counted =
             if self.is_commit { t!("etcd-fact-stored") } else { t!("etcd-fact-reachable") };
         items.push(Item {
-            state: match is_met {
-                true => state(StatusIcon::Ready, t!("etcd-is-quorum")),
-                false => state(StatusIcon::Failed, t!("etcd-no-quorum")),
+            state: if is_met {
+                state(StatusIcon::Ready, t!("etcd-is-quorum"))
+            } else {
+                state(StatusIcon::Failed, t!("etcd-no-quorum"))
             },
             facts: vec![fact(counted, &label)],
             model: model(Part::Quorum(Quorum { count: count as u8, is_met })),
@@ -134,30 +138,27 @@ impl Raft {
         let name = format!("etcd-{id}");
         let key = component_key(&name, "");
 
-        let state = match (running, cut, leads) {
-            (false, ..) => state(StatusIcon::Off, t!("etcd-unplugged")),
-            (true, true, true) => state(StatusIcon::NotReady, t!("etcd-partitioned-leader")),
-            (true, true, false) => state(StatusIcon::NotReady, t!("etcd-partitioned")),
-            (true, false, true) => state(StatusIcon::Ready, t!("etcd-leader")),
-            (true, false, false) if self.has_leader() => {
-                state(StatusIcon::Ready, t!("etcd-follower"))
+        let state = match vote.member {
+            MemberState { running: false, .. } => state(StatusIcon::Off, t!("etcd-unplugged")),
+            MemberState { cut: true, leads: true, .. } => {
+                state(StatusIcon::NotReady, t!("etcd-partitioned-leader"))
             }
-            (true, false, false) => state(StatusIcon::NotReady, t!("etcd-no-leader")),
+            MemberState { cut: true, .. } => state(StatusIcon::NotReady, t!("etcd-partitioned")),
+            MemberState { leads: true, .. } => state(StatusIcon::Ready, t!("etcd-leader")),
+            _ if self.has_leader() => state(StatusIcon::Ready, t!("etcd-follower")),
+            _ => state(StatusIcon::NotReady, t!("etcd-no-leader")),
         };
-        let stored = match (self.is_commit, vote.has_stored) {
-            (true, true) => t!("etcd-vote-stored"),
-            (true, false) => t!("etcd-vote-missing"),
-            (false, _) => t!("etcd-vote-unknown"),
+        let stored = if !self.is_commit {
+            t!("etcd-vote-unknown")
+        } else if vote.has_stored {
+            t!("etcd-vote-stored")
+        } else {
+            t!("etcd-vote-missing")
         };
-        let switch = match present.running {
-            true => Handle::fault(
-                HandleKind::Power,
-                t!("handle-unplug", name),
-                Fault::Unplug(key.clone()),
-            ),
-            false => {
-                Handle::fault(HandleKind::Power, t!("handle-plug", name), Fault::Plug(key.clone()))
-            }
+        let switch = if present.running {
+            Handle::fault(HandleKind::Power, t!("handle-unplug", name), Fault::Unplug(key.clone()))
+        } else {
+            Handle::fault(HandleKind::Power, t!("handle-plug", name), Fault::Plug(key.clone()))
         };
 
         let member = Member {

@@ -36,9 +36,10 @@ impl Choice {
         let has_focus = focus.is_some() || inside.focus("Node").is_some();
 
         let steps = steps_of(inside, focus.as_deref());
-        let recent = match has_focus {
-            true => steps.clone().after(Position::start_of(inside.focused_at - SEARCH_MAX)),
-            false => steps.clone(),
+        let recent = if has_focus {
+            steps.clone().after(Position::start_of(inside.focused_at - SEARCH_MAX))
+        } else {
+            steps.clone()
         };
         let latest = inside.decision([recent.clone()]);
 
@@ -53,7 +54,8 @@ impl Choice {
         let is_news = held.is_none() && latest.as_deref().is_some_and(|it| inside.is_news(it));
         let decision = held.or(latest);
 
-        let deleted = inside.focus("Pod").filter(|_| focus.is_none() && inside.pinned.is_none());
+        let deleted =
+            if focus.is_none() && inside.pinned.is_none() { inside.focus("Pod") } else { None };
         let node = match decision.as_deref().map(|decision| &decision.report) {
             _ if let Some(node) = deleted.and_then(|key| orphans::node_of(inside, key)) => node,
             Some(Report::PodStep(node, _)) if inside.pinned.is_some() || exists(inside, node) => {

@@ -71,8 +71,8 @@ impl Problem {
     }
 }
 
-/// Returns a Pod's steps. `latest` is its latest reported step, which has the errors that the kubelet
-/// doesn't keep.
+/// Returns a Pod's steps. `latest` is its latest reported step, which has the errors that the
+/// kubelet doesn't keep.
 pub fn of_pod(node: &Node<'_>, local: LocalPod<'_>, latest: Option<&PodStep>) -> Vec<Step> {
     let step = |creates, status| Step { creates, container: String::new(), status };
     let mut steps = vec![
@@ -145,14 +145,15 @@ fn container(node: &Node<'_>, local: LocalPod<'_>, index: usize) -> Status {
     }
 
     if instance.is_some_and(|instance| instance.running()) {
-        let failing = record.and_then(|_| probes::failing(node, local, index));
+        let failing = if record.is_some() { probes::failing(node, local, index) } else { None };
         return match record.and_then(|record| record.stops_by) {
             Some(_) => Status::Stopping,
             None => failing.map_or(Status::Up, Status::Unhealthy),
         };
     }
 
-    let waiting = record.and_then(|record| record.waiting.as_ref()).filter(|_| !has_ended(local));
+    let waiting =
+        if has_ended(local) { None } else { record.and_then(|record| record.waiting.as_ref()) };
     let is_deleted = local.stored.is_none_or(|pod| pod.metadata.deletion_timestamp.is_some());
     match (waiting, instance.and_then(|instance| instance.exit.as_ref())) {
         (Some((reason, message)), _) if IMAGE_ERRORS.contains(&reason.as_str()) => {
@@ -170,12 +171,13 @@ fn container(node: &Node<'_>, local: LocalPod<'_>, index: usize) -> Status {
     }
 }
 
-/// Returns how much of the current operation's time has passed, in steps of 5%.
+/// Returns the percentage of the current operation's time that has passed, in coarse steps.
 fn elapsed(node: &Node<'_>, local: LocalPod<'_>) -> Option<u8> {
+    const STEPS: i64 = 20;
+
     let (from, to) = local.progress?.job_times?;
-    let twentieths =
-        (node.inside.cluster.now().since(from).0 * 20).checked_div(to.since(from).0)?;
-    Some(twentieths.clamp(0, 20) as u8 * 5)
+    let steps = (node.inside.cluster.now().since(from).0 * STEPS).checked_div(to.since(from).0)?;
+    Some((steps.clamp(0, STEPS) * 100 / STEPS) as u8)
 }
 
 impl Step {
@@ -340,6 +342,7 @@ pub fn container_item(node: &Node<'_>, local: LocalPod<'_>, index: usize) -> Ite
         }
         Status::Ended => (StatusIcon::Off, t!("kubelet-view-ended").into()),
     };
-    (item.state.mark, item.state.word) = (mark, word);
+    item.state.mark = mark;
+    item.state.word = word;
     item
 }

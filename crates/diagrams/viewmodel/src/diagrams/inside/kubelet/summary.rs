@@ -14,6 +14,7 @@ use super::{LocalPod, Node};
 use crate::diagrams::{marked, says};
 use crate::item::short_name;
 
+/// The positions of the first steps.
 const VOLUMES: usize = 0;
 const SANDBOX: usize = 1;
 
@@ -64,7 +65,7 @@ pub fn caption(
     let caption = |answer, step| Caption { answer, step, event: String::new(), activity };
 
     let is_pinned = node.inside.pinned.is_some();
-    if let Some(answer) = of_node(node, local).filter(|_| !is_pinned) {
+    if !is_pinned && let Some(answer) = of_node(node, local) {
         return caption(answer, None);
     }
     let Some(local) = local else {
@@ -135,7 +136,8 @@ fn current_step(steps: &[Step]) -> Option<usize> {
     steps.iter().position(has_failed).or_else(|| steps.iter().position(is_working))
 }
 
-/// Describes a node whose kubelet can't work on the Pod in focus, or doesn't know that it's deleted.
+/// Describes a node whose kubelet can't work on the Pod in focus, or doesn't know that it's
+/// deleted.
 fn of_node(node: &Node<'_>, local: Option<LocalPod<'_>>) -> Option<Answer> {
     let focus = node.inside.focus("Pod").and_then(|key| node.inside.cx.world.get::<Pod>(key));
     let unassigned = focus.filter(|pod| pod.spec.node_name.is_empty());

@@ -26,7 +26,8 @@ const BACKEND_PROTOCOL: &str = "nginx.ingress.kubernetes.io/backend-protocol";
 const TRIED_MAX: usize = 5;
 
 impl<'a> Walk<'a> {
-    /// Adds a DNS lookup. Returns the hops to follow, which are the query's own if it got no answer.
+    /// Adds a DNS lookup. Returns the hops to follow, which are the query's own if it got no
+    /// answer.
     pub fn look_up_name(&mut self, resolve: &HopKind, leg: Leg<'a>, trace: &Trace) -> &'a [Hop] {
         let HopKind::Resolve { name, server, tried, found } = resolve else { return leg.hops };
         let is_unanswered = match &trace.outcome {
@@ -43,19 +44,23 @@ impl<'a> Walk<'a> {
             None => t!("path-lookup-no-name").into(),
         };
 
-        let full_name = tried.last().filter(|_| used.is_some()).map(|(full, _)| full.as_str());
+        // The question's forms, the longest first. The last name that was tried is the one that
+        // exists.
+        let full_name = used.and(tried.last()).map(|(full, _)| full.as_str());
         let names = full_name.into_iter().chain([name.as_str()]);
         let mut questions: Vec<String> = names.map(|it| it.trim_end_matches('.').into()).collect();
         questions.push(name.to_string());
 
-        // For a client outside the cluster, the simulator doesn't tell its hosts file from public DNS.
+        // For a client outside the cluster, the simulator doesn't tell its hosts file from public
+        // DNS.
         let is_outside = self.request.pod.is_none() && self.path.stops.is_empty();
         let is_hosts_file = server.is_none() && used.is_some() && !is_outside;
         let mut item = self.part(Kind::Object, if is_hosts_file { "/etc/hosts" } else { "DNS" });
         item.facts.push(fact(t!("request-fact-hop"), resolve.to_string()));
         item.facts.extend(tried.iter().map(|(name, _)| fact(t!("path-fact-tried"), name.as_str())));
 
-        let missing = tried.iter().filter(|_| used.is_none()).take(TRIED_MAX);
+        let missing = if used.is_none() { &tried[..] } else { &[] };
+        let missing = missing.iter().take(TRIED_MAX);
         let tried = missing.map(|(name, _)| name.trim_end_matches('.').into()).collect();
         let lookup =
             Lookup { questions, tried, ..self.lookup(Source::Dns, &answer, used.is_none()) };
@@ -68,22 +73,22 @@ impl<'a> Walk<'a> {
         leg.hops
     }
 
-    /// Ends the request if its lookup found no address, unless a hop of the query has explained that.
+    /// Ends the request if its lookup found no address, unless a hop of the query has explained
+    /// that.
     pub fn end_failed_lookup(&mut self, resolve: &HopKind) {
         let HopKind::Resolve { name, found, server, tried } = resolve else { return };
         if !found.is_empty() || self.path.failure.is_some() {
             return;
         }
 
-        match server.filter(|_| tried.is_empty()) {
-            Some(server) => {
-                self.fail_ahead(Cause::of("dns-unanswered", name));
-                self.absent(t!("path-stop-dns-server"), &server.to_string());
-            }
-            None => {
-                self.fail_ahead(Cause::of("no-name", name));
-                self.absent(name, t!("path-stop-no-address"));
-            }
+        if tried.is_empty()
+            && let Some(server) = server
+        {
+            self.fail_ahead(Cause::of("dns-unanswered", name));
+            self.absent(t!("path-stop-dns-server"), &server.to_string());
+        } else {
+            self.fail_ahead(Cause::of("no-name", name));
+            self.absent(name, t!("path-stop-no-address"));
         }
     }
 
@@ -133,7 +138,8 @@ impl<'a> Walk<'a> {
 
     fn look_up_backend(&mut self, backend: &ChosenBackend, next: Option<Leg<'a>>) {
         let key = Key::new(backend.namespace.clone(), backend.name.clone());
-        let (service, port) = (&backend.name, &backend.port);
+        let service = &backend.name;
+        let port = &backend.port;
 
         if !backend.has_service {
             self.look_up_service(&key, t!("request-service-absent"), true);
@@ -203,11 +209,12 @@ impl<'a> Walk<'a> {
             Lookup { caption: "Service".into(), ..self.lookup(source, answer, has_failed) };
 
         // The selector is that of the displayed time, which says nothing about an earlier request.
-        let service = world.get::<Service>(key).filter(|service| service.has_pod_selector());
-        if let Some(service) =
-            service.filter(|_| !self.is_last_success && !is_system(&key.namespace))
+        if !self.is_last_success
+            && !is_system(&key.namespace)
+            && let Some(service) = world.get::<Service>(key)
+            && service.has_pod_selector()
         {
-            lookup.selector = PodSelector::of_service(service).0.to_string();
+            lookup.selector = PodSelector::of_service(service).selector.to_string();
             item.facts.push(fact("selector", &lookup.selector));
             item.handles.push(selector_handle(service, key));
         }

@@ -11,16 +11,19 @@ use crate::diagrams::marked;
 
 /// Returns the summary.
 pub fn of(inside: &Inside<'_>, walk: &Walk<'_>) -> Answer {
-    if let Some(service) = walk.changed_service.as_ref().filter(|_| inside.pinned.is_none()) {
+    if inside.pinned.is_none()
+        && let Some(service) = &walk.changed_service
+    {
         let text = t!("summary-path-changed", service = service.name);
         return marked(StatusIcon::NotReady, text);
     }
 
-    match (&walk.cause, walk.decision.sort.has_failed) {
-        (Some(cause), true) => marked(StatusIcon::Failed, of_failure(walk, cause)),
-        (None, true) => marked(StatusIcon::Failed, of_failure(walk, &Cause::new("unknown"))),
-        (_, false) => marked(StatusIcon::Ready, of_success(walk)),
+    if !walk.decision.sort.has_failed {
+        return marked(StatusIcon::Ready, of_success(walk));
     }
+
+    let unknown = Cause::new("unknown");
+    marked(StatusIcon::Failed, of_failure(walk, walk.cause.as_ref().unwrap_or(&unknown)))
 }
 
 fn of_success(walk: &Walk<'_>) -> String {

@@ -20,6 +20,8 @@ use crate::item::{component_key, fact, plain, state};
 
 /// The maximum number of calls to dependencies that get an item.
 const CALLS_MAX: usize = 12;
+/// Nested calls get no item once the path has this many.
+const ITEMS_MAX: usize = 4 * CALLS_MAX;
 
 /// A path that is being built.
 pub struct Walk<'a> {
@@ -124,25 +126,25 @@ impl<'a> Walk<'a> {
 
         // A client error is the server's own answer, whatever happened to its calls.
         let failed_call = dependencies(trace).find(|call| !call.trace.succeeded());
-        match failed_call.filter(|_| !trace.succeeded()) {
-            Some(call) => {
+        match failed_call {
+            Some(call) if !trace.succeeded() => {
                 self.note_calls(trace);
                 self.follow(call.trace, true);
             }
-            None if has_failed => {
+            _ if has_failed => {
                 self.note_calls(trace);
                 self.fail_at_end(trace, legs.last().copied());
                 self.note_refusal(trace);
             }
-            None => self.add_calls(trace),
+            _ => self.add_calls(trace),
         }
     }
 
     fn follow_leg(&mut self, leg: Leg<'a>, trace: &Trace, next: Option<Leg<'a>>) {
         let is_forwarded = self.forwarded_url.is_some() && leg.client.is_none();
-        let hops = match leg.resolve.filter(|_| !is_forwarded) {
-            Some(resolve) => self.look_up_name(resolve, leg, trace),
-            None => leg.hops,
+        let hops = match leg.resolve {
+            Some(resolve) if !is_forwarded => self.look_up_name(resolve, leg, trace),
+            _ => leg.hops,
         };
 
         for hop in hops {
@@ -222,27 +224,31 @@ impl<'a> Walk<'a> {
         self.stop(item, Role::Station, &to.to_string(), node);
 
         // The ingress controller's own Service would only distract from the backend's.
-        let service = rules.service().or_else(|| service_at(self.inside, to));
-        let service = service.filter(|_| !is_host_port && leg.routing().is_none());
-        let name = node;
-        let node = node_label(node);
+        let service = if is_host_port || leg.routing().is_some() {
+            None
+        } else {
+            rules.service().or_else(|| service_at(self.inside, to))
+        };
+        let label = node_label(node);
         match (rules.action, service) {
-            (Action::Reject, Some(service)) => self.look_up_rejecting_service(&service, Some(name)),
+            (Action::Reject, Some(service)) => self.look_up_rejecting_service(&service, Some(node)),
             (Action::Drop, Some(service)) if rules.is_commented("local endpoints") => {
                 self.look_up_service(&service, t!("path-lookup-no-local"), true);
-                self.fail_here(Cause::of("no-local", node));
+                self.fail_here(Cause::of("no-local", label));
             }
-            (Action::Reject | Action::Drop, _) => self.fail_here(Cause::of("dropped", node)),
+            (Action::Reject | Action::Drop, _) => self.fail_here(Cause::of("dropped", label)),
             (_, Some(service)) => self.look_up_endpoint(&service, passage.destination.ip()),
             (_, None) => {}
         }
     }
 
     fn cut_link(&mut self, from: &Str, to: &Str) {
-        let (node, cause) = match (from.is_empty(), to.is_empty()) {
-            (false, true) => (from, Cause::of("node-unreachable", node_label(from))),
-            (true, _) => (to, Cause::of("node-unreachable", node_label(to))),
-            _ => (to, Cause::of("link", node_label(from)).with(node_label(to))),
+        let (node, cause) = if from.is_empty() {
+            (to, Cause::of("node-unreachable", node_label(to)))
+        } else if to.is_empty() {
+            (from, Cause::of("node-unreachable", node_label(from)))
+        } else {
+            (to, Cause::of("link", node_label(from)).with(node_label(to)))
         };
 
         self.fail_ahead(cause);
@@ -276,14 +282,17 @@ impl<'a> Walk<'a> {
         self.has_controller |= is_controller;
         self.host(place);
 
-        let certificate = self.request.trace.certificate().filter(|_| self.link == Link::Tls);
         let Some(stop) = self.path.stops.last_mut() else { return };
         let Some(item) = self.items.get(&stop.key) else { return };
         if is_controller {
             item.label = t!("path-stop-controller").into();
             stop.short_label = t!("path-stop-controller-short").into();
         }
-        item.facts.extend(certificate.map(|(it, _)| fact("TLS", it.subject.to_string())));
+        if self.link == Link::Tls
+            && let Some((certificate, _)) = self.request.trace.certificate()
+        {
+            item.facts.push(fact("TLS", certificate.subject.to_string()));
+        }
 
         self.server.clone_from(&item.label);
         self.destination = None;
@@ -318,8 +327,9 @@ impl<'a> Walk<'a> {
     }
 
     fn nowhere(&mut self, to: SocketAddr, leg: Leg<'a>) {
-        let was_translated = leg.hops.iter().chain(leg.query).any(|hop| {
-            matches!(&hop.what, HopKind::Tables { passage, .. } if passage.translated && passage.destination == to)
+        let was_translated = leg.hops.iter().chain(leg.query).any(|hop| match &hop.what {
+            HopKind::Tables { passage, .. } => passage.translated && passage.destination == to,
+            _ => false,
         });
         let (title, cause) = match service_at(self.inside, to) {
             _ if was_translated => (t!("request-no-pod"), Cause::of("no-pod", to.ip())),
@@ -354,9 +364,11 @@ impl<'a> Walk<'a> {
             }
             self.fail_here(cause);
 
-            let last = self.items.0.last_mut().filter(|_| !error.is_empty());
-            last.into_iter()
-                .for_each(|item| item.facts.push(fact(t!("request-fact-error"), &error)));
+            if !error.is_empty()
+                && let Some(item) = self.items.0.last_mut()
+            {
+                item.facts.push(fact(t!("request-fact-error"), &error));
+            }
             return;
         }
 
@@ -439,7 +451,7 @@ impl<'a> Walk<'a> {
     /// Adds undrawn items for nested calls, so that Follow can map each to a visible ancestor.
     fn add_nested_calls(&mut self, trace: &Trace, parent: &str) {
         for call in dependencies(trace).take(CALLS_MAX) {
-            if self.items.0.len() < 4 * CALLS_MAX {
+            if self.items.0.len() < ITEMS_MAX {
                 self.call(call, Some(parent.into()));
                 self.add_nested_calls(call.trace, parent);
             }
@@ -447,9 +459,9 @@ impl<'a> Walk<'a> {
     }
 
     fn call(&mut self, call: Dependency<'_>, parent: Option<protocol::Key>) -> Stop {
-        let (mut item, role) = match call.trace.place.as_ref().filter(|_| call.trace.succeeded()) {
-            Some(place) => self.host_item(place),
-            None => {
+        let (mut item, role) = match &call.trace.place {
+            Some(place) if call.trace.succeeded() => self.host_item(place),
+            _ => {
                 let result = super::result(call.trace);
                 let state = state(StatusIcon::Failed, &result);
                 (Item { state, ..self.part(Kind::Endpoint, &result) }, Role::Absent)
@@ -479,11 +491,12 @@ impl<'a> Walk<'a> {
 
     /// Adds a stop. `node` is empty if it isn't on one.
     pub fn stop(&mut self, mut item: Item, role: Role, address: &str, node: &str) {
+        // Consecutive stops on one node share its tray.
         let last_tray = self.path.stops.last().and_then(|stop| stop.node.clone());
-        let tray = match last_tray.filter(|_| self.node == node) {
-            Some(tray) => Some(tray),
-            None if items::is_node(self.inside.cx.world, node) => Some(self.add(items::node(node))),
-            None => None,
+        let tray = match last_tray {
+            Some(tray) if self.node == node => Some(tray),
+            _ if items::is_node(self.inside.cx.world, node) => Some(self.add(items::node(node))),
+            _ => None,
         };
         self.node = node.into();
 
@@ -493,7 +506,8 @@ impl<'a> Walk<'a> {
                 Some(_) => state(StatusIcon::Plain, t!("path-state-unreached")),
             };
         }
-        let (key, address) = (self.add(item), address.into());
+        let key = self.add(item);
+        let address = address.into();
         let stop =
             Stop { key, role, short_label: String::new(), address, node: tray, link: self.link };
         self.path.stops.push(stop);

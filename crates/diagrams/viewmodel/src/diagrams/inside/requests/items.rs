@@ -127,9 +127,9 @@ pub fn command_before<'a>(inside: &Inside<'a>, decision: &Decision) -> Option<(u
 pub fn outside_name(inside: &Inside<'_>, decision: &Decision) -> &'static str {
     // Follow's copy of a request has no number, and may be a dry run that no command stands for.
     let is_logged = decision.sort.is_from_user && decision.position.number > 0;
-    match command_before(inside, decision).filter(|_| is_logged) {
-        Some((_, Command::Request { .. })) => t!("request-client-browser"),
-        Some((_, Command::Terminal(_))) => t!("request-client-terminal"),
+    match command_before(inside, decision) {
+        Some((_, Command::Request { .. })) if is_logged => t!("request-client-browser"),
+        Some((_, Command::Terminal(_))) if is_logged => t!("request-client-terminal"),
         _ => t!("request-client-external"),
     }
 }

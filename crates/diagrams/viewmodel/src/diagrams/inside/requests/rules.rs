@@ -72,8 +72,8 @@ impl PortRules {
         }
     }
 
-    /// Returns a node's rules for an address. If external traffic can reach two chains that pick, the one
-    /// named `preferred` is used.
+    /// Returns a node's rules for an address. If external traffic can reach two chains that pick,
+    /// the one named `preferred` is used.
     pub fn on_node(
         tables: &dyn Tables,
         to: SocketAddr,
@@ -102,7 +102,8 @@ impl PortRules {
         PortRules::default()
     }
 
-    /// Returns the Service and the name of its port, which kube-proxy puts first in a rule's comment.
+    /// Returns the Service and the name of its port, which kube-proxy puts first in a rule's
+    /// comment.
     pub fn service_port(&self) -> Option<(Key, &str)> {
         let (_, rule) = self.entry.as_ref()?;
         let (namespace, rest) = rule.comment()?.split(' ').next()?.split_once('/')?;
@@ -115,7 +116,8 @@ impl PortRules {
         self.service_port().map(|(key, _)| key)
     }
 
-    /// Returns whether the first rule's comment ends with these words, such as `has no local endpoints`.
+    /// Returns whether the first rule's comment ends with these words, such as `has no local
+    /// endpoints`.
     pub fn is_commented(&self, words: &str) -> bool {
         let comment = self.entry.as_ref().and_then(|(_, rule)| rule.comment());
         comment.is_some_and(|comment| comment.ends_with(words))
@@ -129,8 +131,8 @@ impl PortRules {
         })
     }
 
-    /// Returns the rule of each endpoint, in order. With session affinity an endpoint has two, and this
-    /// is the one that [`PortRules::action`] uses.
+    /// Returns the rule of each endpoint, in order. With session affinity an endpoint has two, and
+    /// this is the one that [`PortRules::action`] uses.
     pub fn endpoints(&self) -> impl Iterator<Item = EndpointRule<'_>> {
         let rules = self.picker.iter().flat_map(|chain| &chain.rules);
         let used = rules.filter(|rule| is_affinity(rule) == (self.action == Action::Affinity));
@@ -196,7 +198,11 @@ fn matches_destination(rule: &Rule, to: SocketAddr) -> bool {
 fn find_pickers(rule: &Rule, found: &mut Vec<Arc<Chain>>) {
     match jump_of(rule) {
         Some(chain) if is_picker(chain) => found.push(chain.clone()),
-        Some(chain) => chain.rules.iter().for_each(|rule| find_pickers(rule, found)),
+        Some(chain) => {
+            for rule in &chain.rules {
+                find_pickers(rule, found);
+            }
+        }
         None => {}
     }
 }

@@ -89,14 +89,15 @@ impl<'a> Sending<'a> {
         let url = url_of(inside.cx.world, service)?;
         let namespace = &service.metadata.namespace;
         let is_usable = |pod: &&Pod| {
-            pod.status.phase == "Running"
+            !is_system(namespace)
+                && pod.status.phase == "Running"
                 && pod.metadata.deletion_timestamp.is_none()
                 && pod.metadata.name != TEMPORARY_POD
                 && !pod.spec.host_network
                 && node.is_none_or(|node| pod.spec.node_name == *node)
         };
         let pods = inside.cx.world.within::<Pod>(namespace).take(SCANNED_MAX).map(|(_, pod)| pod);
-        let usable = pods.filter(is_usable).filter(|_| !is_system(namespace));
+        let usable = pods.filter(is_usable);
 
         // A server that calls itself makes a confusing picture, so it's the last choice.
         let (servers, others): (Vec<&Pod>, Vec<&Pod>) =
@@ -118,9 +119,12 @@ impl<'a> Sending<'a> {
 
     /// Returns the handle that sends a request for another URL from the same client.
     pub fn url_handle(&self, inside: &Inside<'_>) -> Option<Handle> {
+        if !self.url.starts_with("http") {
+            return None;
+        }
+
         let plain = Sending { host: None, ..self.clone() };
-        let handle =
-            plain.command(inside, Handle::INPUT).filter(|_| self.url.starts_with("http"))?;
+        let handle = plain.command(inside, Handle::INPUT)?;
 
         let label = t!("request-handle-url").into();
         Some(Handle { kind: HandleKind::Url, label, ..handle }.editing(&self.url, Syntax::Word))

@@ -37,8 +37,10 @@ pub struct Lanes<'a> {
     segments: Vec<Segment>,
 }
 
+/// A part of a score bar.
 struct Segment {
     plugins: Vec<&'static str>,
+    /// Whether its score is the same in every lane.
     is_equal: bool,
 }
 
@@ -78,13 +80,12 @@ impl<'a> Lanes<'a> {
         let resource = resource_name(self.resource);
         let allocatable = first[0].allocatable.get(self.resource);
         let mut nodes = self.cycle.nodes.iter();
-        match nodes.all(|node| node.allocatable.get(self.resource) == allocatable) {
-            _ if self.present.is_some() => t!("scheduler-view-requested-now", resource),
-            true => {
-                let all = amount(self.resource, allocatable);
-                t!("scheduler-view-requested-of", resource, all)
-            }
-            false => t!("scheduler-view-requested", resource),
+        if self.present.is_some() {
+            t!("scheduler-view-requested-now", resource)
+        } else if nodes.all(|node| node.allocatable.get(self.resource) == allocatable) {
+            t!("scheduler-view-requested-of", resource, all = amount(self.resource, allocatable))
+        } else {
+            t!("scheduler-view-requested", resource)
         }
     }
 
@@ -107,8 +108,8 @@ impl<'a> Lanes<'a> {
         )
     }
 
-    /// Returns the captions of the filter columns. The plugins that passed every node share the last,
-    /// which only feasible nodes reach.
+    /// Returns the captions of the filter columns. The plugins that passed every node share the
+    /// last, which only feasible nodes reach.
     pub fn filter_captions(&self) -> Vec<String> {
         let mut captions: Vec<String> =
             self.columns.iter().map(|plugin| short_name(plugin).into()).collect();
@@ -343,7 +344,11 @@ fn excluded_count(cycle: &SchedulingCycle) -> usize {
 }
 
 fn excluded_item(cycle: &SchedulingCycle) -> Option<Item> {
-    let count = Some(excluded_count(cycle)).filter(|count| *count > 0)?;
+    let count = excluded_count(cycle);
+    if count == 0 {
+        return None;
+    }
+
     let mut item = counted_item("excluded", count);
 
     let (word, plugin) = match &cycle.rejected {

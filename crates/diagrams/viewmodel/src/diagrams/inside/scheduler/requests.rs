@@ -64,7 +64,7 @@ impl Requests {
 
     /// Returns the bar, unless the node has none of the resource.
     pub fn load(&self) -> Option<Load> {
-        /// The bars end well before this.
+        /// The most thousandths of a node that are sent. The bars end well before this.
         const SHARE_MAX: i128 = 2_000;
 
         let allocatable = i128::from(self.allocatable);
