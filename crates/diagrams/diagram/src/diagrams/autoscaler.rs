@@ -54,6 +54,12 @@ const USAGE_LINE_H: f64 = 18.0;
 const TITLE_INSET: f64 = 12.0;
 const PODS_PADDING: f64 = 9.0;
 
+const CLIENT_PADDING: f64 = 10.0;
+const SLIDER_GAP: f64 = 6.0;
+const COUNT_W_MIN: f64 = 16.0;
+const CALCULATION_PADDING: f64 = 8.0;
+const TEXT_GAP: f64 = 4.0;
+
 /// Lays out the Autoscaler diagram.
 pub fn layout(board: &Board, size: Size) -> Scene {
     let mut scene = Scene::default();
@@ -132,15 +138,16 @@ fn draw_client(scene: &mut Scene, client: &Rc<Item>, replicas: u32, area: Area) 
     scene.object(client, area, PANEL_RADIUS, &mut |painter, area| {
         painter.panel(area, Look::Normal);
 
-        let inner = area.padded(10.0, 4.0);
+        let inner = area.padded(CLIENT_PADDING, 4.0);
         let (row, name) = if area.h < CLIENT_H {
-            inner.split_right(inner.w * RIGHT_SHARE, 6.0)
+            inner.split_right(inner.w * RIGHT_SHARE, SLIDER_GAP)
         } else {
             inner.split_bottom(SLIDER_H, 0.0)
         };
         painter.kind_and_name(name.left_center(), name.w, t!("hpa-label-client"), &client.label);
 
-        let (value, slider) = row.split_right(width_of(&count, T18.bold()).max(16.0), 6.0);
+        let (value, slider) =
+            row.split_right(width_of(&count, T18.bold()).max(COUNT_W_MIN), SLIDER_GAP);
         painter.slider(slider, client.handle(HandleKind::Amount));
         painter.label(value.right_center(), value.w, &count, T18.bold().right());
     });
@@ -150,11 +157,11 @@ fn draw_client(scene: &mut Scene, client: &Rc<Item>, replicas: u32, area: Area) 
 fn draw_calculation(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     painter.panel(area, Look::Normal);
 
-    let inner = area.padded(8.0, 8.0);
+    let inner = area.padded(CALCULATION_PADDING, CALCULATION_PADDING);
     let (text, dial) = if area.w > CALCULATION_W && area.w > 2.0 * area.h {
-        inner.split_right(inner.w * RIGHT_SHARE, 4.0)
+        inner.split_right(inner.w * RIGHT_SHARE, TEXT_GAP)
     } else {
-        inner.centered(inner.w, DIAL_AND_TEXT_H_MAX).split_bottom(TEXT_H, 4.0)
+        inner.centered(inner.w, DIAL_AND_TEXT_H_MAX).split_bottom(TEXT_H, TEXT_GAP)
     };
     if dial.h >= DIAL_H_MIN {
         draw_dial(painter, hpa, dial);
@@ -184,6 +191,9 @@ fn draw_calculation(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
 fn draw_dial(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     const CAPTION_H: f64 = 20.0;
     const STROKE: f64 = 14.0;
+    /// How far the target's tick reaches inside and outside the middle of the arc.
+    const TICK_INSIDE: f64 = 10.0;
+    const TICK_OUTSIDE: f64 = 12.0;
 
     let radius = (area.w / 2.0 - STROKE).min(area.h - CAPTION_H - STROKE);
     let (caption, dial) =
@@ -213,8 +223,9 @@ fn draw_dial(painter: &mut Painter, hpa: &Autoscaler, area: Area) {
     let mut legend = hpa.resource.clone();
     if target > 0 {
         // On a small dial, a tick across the whole arc would look like a needle.
-        let start = if radius < 3.0 * STROKE { radius + STROKE / 2.0 } else { radius - 10.0 };
-        painter.line(&[point(target, start), point(target, radius + 12.0)], "dial-target");
+        let start =
+            if radius < 3.0 * STROKE { radius + STROKE / 2.0 } else { radius - TICK_INSIDE };
+        painter.line(&[point(target, start), point(target, radius + TICK_OUTSIDE)], "dial-target");
         legend = t!("hpa-label-target", resource = hpa.resource, percent = target);
     }
     painter.label((x, caption.center_y() + 2.0), area.w, &legend, T12.quiet().centered());
@@ -236,16 +247,16 @@ fn draw_workload(
     hpa: &Autoscaler,
     area: Area,
 ) {
-    let title_h = match area.h {
-        200.0.. => 52.0,
-        160.0.. => 42.0,
-        _ => NAME_H,
-    };
+    /// The heights of the title, each with the least height of the workload that has it.
+    const TITLE_HEIGHTS: [(f64, f64); 2] = [(52.0, 200.0), (42.0, 160.0)];
+
+    let fitting = TITLE_HEIGHTS.into_iter().find(|(_, from_h)| area.h >= *from_h);
+    let title_h = fitting.map_or(NAME_H, |(h, _)| h);
     let title = Area { h: title_h, ..area.inset(TITLE_INSET) };
     let (pods, title) = if area.h > NAME_H {
         (area.padded(PODS_PADDING, PODS_PADDING).below(area.y + title_h), title)
     } else {
-        let (pods, title) = title.split_right(title.w / 2.0, 4.0);
+        let (pods, title) = title.split_right(title.w / 2.0, TEXT_GAP);
         (pods.padded(0.0, 2.0), title)
     };
 

@@ -51,6 +51,12 @@ const SOURCE_SHARE: f64 = 0.26;
 /// In a small pane, the card keeps this width, up to this share.
 const SOURCE_W_MIN: f64 = 164.0;
 const SOURCE_SHARE_MAX: f64 = 0.32;
+/// The least distance between the kubelet's top and a wire into it.
+const KUBELET_INSET: f64 = 8.0;
+
+const CLOCK_GAP: f64 = 8.0;
+const OTHER_GAP: f64 = 5.0;
+const CAPTION_RISE: f64 = 13.0;
 
 /// The widths between the card and the Pod.
 struct MiddleWidths {
@@ -126,7 +132,8 @@ fn side_by_side(area: Area, source: &ConfigSource, keys: &[&Rc<Item>]) -> Plan {
     let (middle, pod) = rest.split_left(widths.kubelet + widths.wire, 0.0);
 
     // The kubelet has the whole height until an edit starts the clock.
-    let (clock, below) = Area { w: middle.w - widths.clock_gap, ..middle }.split_top(CLOCK_H, 8.0);
+    let (clock, below) =
+        Area { w: middle.w - widths.clock_gap, ..middle }.split_top(CLOCK_H, CLOCK_GAP);
     let column = if source.since_edit.is_empty() { middle } else { below };
     let kubelet = Area { w: widths.kubelet, ..column };
     Plan { source: source_area, kubelet, clock, pod, is_stacked: false, has_captions }
@@ -161,7 +168,7 @@ fn draw_others(scene: &mut Scene, board: &Board, source: &ConfigSource, area: Ar
 
     let w = others.len() as f64 * OTHER_W;
     if w <= pods.w && source.omitted_pods.hidden == 0 {
-        let places = Area { w, ..pods }.columns(&vec![1.0; others.len()], 5.0);
+        let places = Area { w, ..pods }.columns(&vec![1.0; others.len()], OTHER_GAP);
         for (pod, place) in others.into_iter().flatten().zip(places) {
             scene.pod(pod, place, PillStyle::default());
         }
@@ -209,7 +216,7 @@ fn draw_across(painter: &mut Painter, plan: &Plan, keys: &[Placed<'_>], rows: &[
         let mut edges = rows.iter().flat_map(|(row, _)| &row.edges);
         if edges.any(|edge| edge.to == key.key && edge.word == key.name) {
             let look = if model!(key, ConfigKey).is_changed { Look::Active } else { Look::Normal };
-            let y = area.center_y().max(kubelet.y + 8.0);
+            let y = area.center_y().max(kubelet.y + KUBELET_INSET);
             painter.wire(&[(source.right(), y), (kubelet.x, y)], look);
         }
     }
@@ -233,7 +240,7 @@ fn draw_across(painter: &mut Painter, plan: &Plan, keys: &[Placed<'_>], rows: &[
             let w = pod.x - kubelet.right() - 8.0;
             let style =
                 fitting_style(caption, w, &[T14.bold(), T12.bold()]).centered().ink(look.ink());
-            painter.label_if_fits((x, y - 13.0), w, caption, style);
+            painter.label_if_fits((x, y - CAPTION_RISE), w, caption, style);
         }
     }
 }
@@ -258,6 +265,12 @@ fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
     const ICON_BESIDE_FROM_W: f64 = 140.0;
     const ICON: f64 = 30.0;
     const SMALL_ICON: f64 = 18.0;
+    const GAP: f64 = 8.0;
+    /// The distances from the middle of the panel, with the icon above the time and beside it.
+    const SMALL_ICON_RISE: f64 = 21.0;
+    const TIME_DROP: f64 = 11.0;
+    const LARGE_TIME_RISE: f64 = 8.0;
+    const CAPTION_DROP: f64 = 15.0;
     const TIME: TextStyle = T15.bold().ink(Ink::OnTimeAccent);
     const CAPTION: TextStyle = T12.ink(Ink::OnTimeQuiet);
 
@@ -269,7 +282,7 @@ fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
     let caption = t!("config-label-after-edit");
     let y = area.center_y();
     if area.h < CLOCK_H {
-        let (left, right) = area.inset(PADDING).split_left(width_of(time, TIME), 8.0);
+        let (left, right) = area.inset(PADDING).split_left(width_of(time, TIME), GAP);
         painter.label((left.x, y), left.w, time, TIME);
         painter.label_if_fits((right.x, y), right.w, caption, CAPTION);
     } else if area.w < ICON_BESIDE_FROM_W {
@@ -277,15 +290,15 @@ fn draw_clock(painter: &mut Painter, area: Area, time: &str) {
         painter.glyph_as(
             "h-clock",
             icon_x,
-            y - 21.0,
+            y - SMALL_ICON_RISE,
             (SMALL_ICON, SMALL_ICON),
             "line-icon on-time",
         );
-        painter.label((area.center_x(), y + 11.0), area.w, time, TIME.centered());
+        painter.label((area.center_x(), y + TIME_DROP), area.w, time, TIME.centered());
     } else {
         let (icon, text) = area.inset(PADDING).split_left(ICON, 9.0);
         painter.glyph_as("h-clock", icon.x, y - ICON / 2.0, (ICON, ICON), "line-icon on-time");
-        painter.label((text.x, y - 8.0), text.w, time, T24.ink(Ink::OnTimeAccent));
-        painter.label_if_fits((text.x, y + 15.0), text.w + 8.0, caption, CAPTION);
+        painter.label((text.x, y - LARGE_TIME_RISE), text.w, time, T24.ink(Ink::OnTimeAccent));
+        painter.label_if_fits((text.x, y + CAPTION_DROP), text.w + GAP, caption, CAPTION);
     }
 }

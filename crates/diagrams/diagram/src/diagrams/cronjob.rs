@@ -45,6 +45,10 @@ const UPCOMING_W_MAX: f64 = 170.0;
 /// From this height, a run without a Job has an icon.
 const ICON_FROM_H: f64 = 130.0;
 
+const HEADER_GAP: f64 = 8.0;
+const ROOMY_TITLE_H: f64 = 52.0;
+const TITLE_H: f64 = 42.0;
+
 /// A Job, or a scheduled time without one.
 #[derive(Clone, Copy)]
 struct Run<'a> {
@@ -90,7 +94,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let area = Area::of(board, size);
 
     let card = header(item, &cron, area).draw(&mut scene, board, area);
-    let below = area.below(card.bottom() + 8.0);
+    let below = area.below(card.bottom() + HEADER_GAP);
     let is_stacked = area.is_narrow() && below.h >= STACKED_FROM_H;
     let (timeline, body) = Timeline::split(below, is_stacked);
     let body = body.at_least(JOB_H_MIN);
@@ -263,7 +267,7 @@ fn draw_job(scene: &mut Scene, board: &Board, item: &Rc<Item>, job: &Job, area: 
     const MARK: f64 = 20.0;
     const ROOMY_FROM_H: f64 = 190.0;
 
-    let title_h = if area.h >= ROOMY_FROM_H { 52.0 } else { 42.0 };
+    let title_h = if area.h >= ROOMY_FROM_H { ROOMY_TITLE_H } else { TITLE_H };
     scene.object(item, area, REGION_RADIUS, &mut |painter, area| {
         painter.region(area, look(job));
 
@@ -291,6 +295,13 @@ fn draw_upcoming(painter: &mut Painter, cron: &CronJob, area: Area) {
     const LARGE_FROM_H: f64 = 72.0;
     const MARK: f64 = 30.0;
     const CLOCK: f64 = 38.0;
+    /// How far an icon moves the text down, and how far above the text each icon starts.
+    const ICON_SHIFT: f64 = 20.0;
+    const MARK_RISE: f64 = 68.0;
+    const CLOCK_RISE: f64 = 72.0;
+    /// The distance of each line from the middle of the text.
+    const LARGE_OFFSET: f64 = 15.0;
+    const OFFSET: f64 = 10.0;
 
     let (caption, value, color) = if cron.is_suspended {
         (t!("cronjob-label-no-jobs"), t!("cronjob-label-suspended"), Ink::Quiet)
@@ -303,22 +314,22 @@ fn draw_upcoming(painter: &mut Painter, cron: &CronJob, area: Area) {
     let size = fitting.copied().unwrap_or(T12);
 
     let has_icon = area.h >= ICON_FROM_H;
-    let (x, y) = (area.center_x(), area.center_y() + if has_icon { 20.0 } else { 0.0 });
+    let (x, y) = (area.center_x(), area.center_y() + if has_icon { ICON_SHIFT } else { 0.0 });
     if has_icon && cron.is_suspended {
-        painter.mark(StatusIcon::Off, x - MARK / 2.0, y - 68.0, MARK);
+        painter.mark(StatusIcon::Off, x - MARK / 2.0, y - MARK_RISE, MARK);
     } else if has_icon {
         painter.glyph_as(
             "h-clock",
             x - CLOCK / 2.0,
-            y - 72.0,
+            y - CLOCK_RISE,
             (CLOCK, CLOCK),
             "line-icon time-ink",
         );
     }
 
-    let pitch = if area.h >= LARGE_FROM_H { 15.0 } else { 10.0 };
-    painter.label_if_fits((x, y - pitch - 1.0), text_w, caption, T13.quiet().centered());
-    painter.label((x, y + pitch - 1.0), text_w, value, size.bold().centered().ink(color));
+    let offset = if area.h >= LARGE_FROM_H { LARGE_OFFSET } else { OFFSET };
+    painter.label_if_fits((x, y - offset - 1.0), text_w, caption, T13.quiet().centered());
+    painter.label((x, y + offset - 1.0), text_w, value, size.bold().centered().ink(color));
 }
 
 /// Draws why a scheduled time has no Job.
@@ -326,10 +337,13 @@ fn draw_no_job(painter: &mut Painter, item: &Item, area: Area) {
     const WORD_H: f64 = 20.0;
     const MARK: f64 = 26.0;
     const NOTE_H_MAX: f64 = 50.0;
+    const ICON_H: f64 = 34.0;
+    /// The height that the note leaves to the word and the margins.
+    const REST_H: f64 = 30.0;
 
     let state = &item.state;
-    let note_h = if state.note.is_empty() { 0.0 } else { (area.h - 30.0).min(NOTE_H_MAX) };
-    let icon_h = if area.h >= ICON_FROM_H { 34.0 } else { 0.0 };
+    let note_h = if state.note.is_empty() { 0.0 } else { (area.h - REST_H).min(NOTE_H_MAX) };
+    let icon_h = if area.h >= ICON_FROM_H { ICON_H } else { 0.0 };
     let (icon, text) =
         area.inset(7.0).centered(area.w, icon_h + WORD_H + note_h).split_top(icon_h, 0.0);
     let (word, note) = text.split_top(WORD_H, 0.0);

@@ -41,6 +41,11 @@ const TWO_ROWS_FROM_H: f64 = 440.0;
 const ROW_GAP: f64 = 20.0;
 /// The most of its card that the subject's name takes.
 const HEADING_W_SHARE: f64 = 0.48;
+/// The gaps around the selector's label.
+const CHIP_GAP: f64 = 8.0;
+
+const LARGE_HEADING_H: f64 = 52.0;
+const HEADING_H: f64 = 40.0;
 
 /// The widths of a Service's clients and endpoints, and of the wires to them.
 struct FlankWidths {
@@ -167,17 +172,17 @@ fn draw_subject(
     card: Area,
 ) {
     let caption = if subject.kind == Kind::Service { "Service" } else { "Deployment" };
-    let heading_h = if card.h >= LARGE_TEXT_FROM_H { 52.0 } else { 40.0 };
+    let heading_h = if card.h >= LARGE_TEXT_FROM_H { LARGE_HEADING_H } else { HEADING_H };
     let inner = card.local().inset(PADDING).centered(card.w, heading_h);
     let heading = Heading { glyph: glyph_of(subject.kind), caption, name: &subject.label };
     let heading_w = (heading.width(inner.h) + CHEVRON_W).min(inner.w * HEADING_W_SHARE);
 
     let chip_w_max = inner.w - heading_w - 6.0;
     let chip = selector_chip(subject, &selection.selector, chip_w_max);
-    let (chip_area, rest) = inner.split_right(chip.width().min(chip_w_max), 8.0);
+    let (chip_area, rest) = inner.split_right(chip.width().min(chip_w_max), CHIP_GAP);
 
     let label = t!("labels-label-selector");
-    let label_w = width_of(label, T14) + 8.0;
+    let label_w = width_of(label, T14) + CHIP_GAP;
     let has_label = rest.w - label_w >= heading_w;
     let title = Area { w: if has_label { rest.w - label_w } else { rest.w }, ..rest };
 
@@ -196,13 +201,17 @@ fn draw_subject(
 fn draw_endpoints(scene: &mut Scene, board: &Board, count: u32, area: Area) {
     const COUNT_W: f64 = 72.0;
     const NAMES_W_MIN: f64 = 100.0;
+    const PADDING: f64 = 12.0;
+    /// The distances of the caption and the number from the middle, with large and with small text.
+    const LARGE_OFFSETS: (f64, f64) = (-21.0, 12.0);
+    const OFFSETS: (f64, f64) = (-13.0, 9.0);
 
     let painter = scene.painter();
     painter.panel(area, if count == 0 { Look::Failed } else { Look::Normal });
 
-    let (number, names) = area.inset(12.0).split_left(COUNT_W, 6.0);
+    let (number, names) = area.inset(PADDING).split_left(COUNT_W, PADDING / 2.0);
     let is_large = area.h >= LARGE_TEXT_FROM_H;
-    let (caption_dy, number_dy) = if is_large { (-21.0, 12.0) } else { (-13.0, 9.0) };
+    let (caption_dy, number_dy) = if is_large { LARGE_OFFSETS } else { OFFSETS };
     // Three large digits wouldn't fit.
     let style = if is_large && count < 100 { T40.bold() } else { T20.bold() };
     painter.label((number.x, area.center_y() + caption_dy), number.w, "Endpoints", T13.quiet());
@@ -260,6 +269,11 @@ fn draw_cut_wire(scene: &mut Scene, board: &Board, plan: &Plan<'_>, card: Area) 
     const CAPTION_FROM_H: f64 = 48.0;
     /// Half the width of the bar at which the wire stops.
     const BAR_REACH: f64 = 12.0;
+    /// The distances between the Pod and the caption, the caption and the bar, and the Pod and the
+    /// bar.
+    const CAPTION_GAP: f64 = 14.0;
+    const CAPTIONED_BAR_GAP: f64 = 16.0;
+    const BAR_GAP: f64 = 12.0;
 
     let first = plan.others.as_ref().and_then(|others| others.placement.pills.first());
     let Some((pod, pill)) = first else { return };
@@ -277,12 +291,12 @@ fn draw_cut_wire(scene: &mut Scene, board: &Board, plan: &Plan<'_>, card: Area) 
         (t!("labels-label-left").to_owned(), pill.w)
     };
 
-    let caption_y = pill.y - 14.0;
+    let caption_y = pill.y - CAPTION_GAP;
     let painter = scene.painter();
     let has_caption = pill.y - card.bottom() >= CAPTION_FROM_H
         && painter.label_if_fits((x, caption_y), caption_w, &caption, T14.bold().centered());
 
-    let end = if has_caption { caption_y - 16.0 } else { pill.y - 12.0 };
+    let end = if has_caption { caption_y - CAPTIONED_BAR_GAP } else { pill.y - BAR_GAP };
     painter.wire(&[(x, card.bottom() + 3.0), (x, end)], Look::Absent);
     painter.wire(&[(x - BAR_REACH, end), (x + BAR_REACH, end)], Look::Normal);
 }

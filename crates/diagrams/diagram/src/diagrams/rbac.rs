@@ -46,6 +46,22 @@ const ICON_AND_KNOB_W: f64 = 56.0;
 const CHAIN_FRAME_W: f64 = 46.0;
 /// From this width, a denial has its cross beside its knob.
 const CROSS_BESIDE_FROM_W: f64 = 62.0;
+/// The shares of a binding's subject, of its role, and of an arrow that has no name.
+const SUBJECT_WEIGHT: f64 = 1.1;
+const ROLE_WEIGHT: f64 = 1.25;
+const SHORT_ARROW_WEIGHT: f64 = 0.25;
+/// How far a binding's name and its arrow are from the middle of the row.
+const ARROW_NAME_RISE: f64 = 6.0;
+const NAMED_ARROW_DROP: f64 = 7.0;
+/// The same for the two lines of an access level.
+const UPPER_LINE_RISE: f64 = 8.0;
+const LOWER_LINE_DROP: f64 = 6.5;
+
+const HEADER_GAP: f64 = 10.0;
+const TITLE_INDENT: f64 = 12.0;
+const BINDING_PADDING: f64 = 9.0;
+const CELL_MARGIN: f64 = 4.0;
+const CORNER_CROSS_INSET: f64 = 7.0;
 
 /// The columns of the table.
 struct Columns<'a> {
@@ -66,7 +82,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let area = Area::of(board, size);
 
     let card = header(subject, &table).draw(&mut scene, board, area);
-    let body = area.below(card.bottom() + 10.0);
+    let body = area.below(card.bottom() + HEADER_GAP);
     let mut hidden = table.omitted.clone();
     let names = shown_namespaces(&table, body);
     count_of(&mut hidden, "Namespace", "").hidden += (table.namespaces.len() - names.len()) as u32;
@@ -184,8 +200,13 @@ impl<'a> Columns<'a> {
         painter.rounded(self.cluster, REGION_RADIUS, "divider");
         title(painter, self.cluster, t!("rbac-label-cluster"), T13.quiet());
 
-        let at = (self.bindings.x + 12.0, self.bindings.y + TITLE_H / 2.0 + 1.0);
-        painter.label_if_fits(at, self.bindings.w - 12.0, t!("rbac-label-bindings"), T13.quiet());
+        let at = (self.bindings.x + TITLE_INDENT, self.bindings.y + TITLE_H / 2.0 + 1.0);
+        painter.label_if_fits(
+            at,
+            self.bindings.w - TITLE_INDENT,
+            t!("rbac-label-bindings"),
+            T13.quiet(),
+        );
     }
 }
 
@@ -201,7 +222,7 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
         painter.panel(area, look);
 
         painter.shows(area, "metadata.name");
-        let inner = area.inset(9.0);
+        let inner = area.inset(BINDING_PADDING);
         if area.w >= ROLE_BESIDE_FROM_W {
             let (knob, inner) = inner.split_right(2.0 * KNOB_RADIUS, 4.0);
             painter.knob(knob.center(), KNOB_RADIUS, handle);
@@ -229,23 +250,23 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
 /// Draws the subject on the left and the role on the right, with the binding as an arrow.
 fn draw_chain(painter: &mut Painter, row: &Item, grant: &Grant, subject: Card<'_>, area: Area) {
     let look = Look::of_problem(row.state.mark);
-    let arrow_weight = if area.w + CHAIN_FRAME_W >= NAME_FROM_W { 1.0 } else { 0.25 };
-    let parts = area.columns(&[1.1, arrow_weight, 1.25], 6.0);
+    let arrow_weight = if area.w + CHAIN_FRAME_W >= NAME_FROM_W { 1.0 } else { SHORT_ARROW_WEIGHT };
+    let parts = area.columns(&[SUBJECT_WEIGHT, arrow_weight, ROLE_WEIGHT], GAP);
     painter.card_contents(parts[0], Card { captions: &[&grant.subject_kind], ..subject });
 
     let arrow = parts[1];
     let y = area.center_y();
-    let at = (arrow.center_x() - 4.0, y - 6.0);
+    let at = (arrow.center_x() - 4.0, y - ARROW_NAME_RISE);
     let has_name = painter.label_if_fits(at, arrow.w - 8.0, &row.label, T12.quiet().centered());
-    let y = if has_name { y + 7.0 } else { y };
+    let y = if has_name { y + NAMED_ARROW_DROP } else { y };
     painter.arrow(&[(arrow.x, y), (arrow.right(), y)], look);
 
     let captions = [if severity(row) > 0 { grant.verbs.as_str() } else { &grant.role_kind }];
     let role = Card { glyph: "k-role", name: &grant.role, captions: &captions, look, handle: None };
     painter.card_contents(parts[2], role);
 
-    painter.shows(parts[0].padded(-4.0, 4.0), &subject_path(row));
-    painter.shows(parts[2].padded(-4.0, 4.0), "roleRef");
+    painter.shows(parts[0].padded(-CELL_MARGIN, CELL_MARGIN), &subject_path(row));
+    painter.shows(parts[2].padded(-CELL_MARGIN, CELL_MARGIN), "roleRef");
 }
 
 /// Returns the path of a row's subject in its binding. The row's key ends in the index.
@@ -263,7 +284,7 @@ fn draw_access(
 ) {
     let grant = model!(row, Grant);
     let cell = |column: Area| {
-        Area { x: column.x, w: column.w, ..line }.inset(4.0).centered(column.w, CELL_H_MAX)
+        Area { x: column.x, w: column.w, ..line }.inset(CELL_MARGIN).centered(column.w, CELL_H_MAX)
     };
     let role = match grant.role_kind.as_str() {
         "Role" => format!("role/{}/{}", row.namespace, grant.role),
@@ -319,8 +340,8 @@ fn draw_level(
         && width_of(resources, T12.bold()) <= width;
     let (above, below) = if has_resources { (&*permission, resources) } else { (may, &*level) };
     let style = fitting_style(below, area.w - 10.0, &[T14.bold(), T12.bold()]);
-    painter.label((x, y - 8.0), area.w, above, T12.quiet().centered());
-    painter.label((x, y + 6.5), area.w - 2.0, below, style.centered());
+    painter.label((x, y - UPPER_LINE_RISE), area.w, above, T12.quiet().centered());
+    painter.label((x, y + LOWER_LINE_DROP), area.w - 2.0, below, style.centered());
 }
 
 /// Marks where the example request is forbidden, beside the handle that allows it.
@@ -334,7 +355,7 @@ fn draw_denial(painter: &mut Painter, area: Area, add: Option<&Handle>) {
             painter.knob((x + 14.0, y), KNOB_RADIUS, add);
         }
         Some(_) => {
-            painter.failure((area.x + 7.0, area.y + 7.0));
+            painter.failure((area.x + CORNER_CROSS_INSET, area.y + CORNER_CROSS_INSET));
             painter.knob((x + 4.0, y), KNOB_RADIUS, add);
         }
         None => painter.failure((x, y)),

@@ -52,6 +52,16 @@ const COUNT_W: f64 = 96.0;
 const COUNT_H: f64 = 24.0;
 /// The distance between the card and the trunk of the clients' wires.
 const TRUNK_GAP: f64 = 18.0;
+/// The lengths of the wires from the clients and to the Pods, in a wide and a medium pane.
+const WIDE_CLIENT_WIRE_W: f64 = 36.0;
+const CLIENT_WIRE_W: f64 = 24.0;
+const WIDE_POD_WIRE_W: f64 = 30.0;
+const POD_WIRE_W: f64 = 20.0;
+/// The heights of the wires and the clients in a stacked diagram.
+const ROOMY_WIRE_H: f64 = 26.0;
+const WIRE_H: f64 = 20.0;
+const ROOMY_ROW_CLIENT_H: f64 = 38.0;
+const ROW_CLIENT_H: f64 = 28.0;
 
 /// The places of the diagram's parts.
 struct Places {
@@ -110,15 +120,16 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 fn line_up(card: &Card<'_>, area: Area) -> Places {
     let is_wide = area.is_wide();
     let (clients, rest) = if is_wide {
-        area.split_left(CLIENT_W, 36.0)
+        area.split_left(CLIENT_W, WIDE_CLIENT_WIRE_W)
     } else if area.is_compact() {
         area.split_left(0.0, 0.0)
     } else {
-        area.split_left(SMALL_CLIENT_W, 24.0)
+        area.split_left(SMALL_CLIENT_W, CLIENT_WIRE_W)
     };
 
     let card_w = if is_wide { card.preferred_w() } else { CARD_W };
-    let (column, pods) = rest.split_left(card_w, if is_wide { 30.0 } else { 20.0 });
+    let (column, pods) =
+        rest.split_left(card_w, if is_wide { WIDE_POD_WIRE_W } else { POD_WIRE_W });
     let card_h = card.height(Area { w: card_w, ..area }, false);
     let card = column.at_least(card_h).centered(card_w, card_h);
     Places { clients: (clients.w > 0.0).then_some(clients), card: Source::Left(card), pods }
@@ -127,8 +138,9 @@ fn line_up(card: &Card<'_>, area: Area) -> Places {
 /// Places the clients, the card and the Pods, from top to bottom.
 fn stack(card: &Card<'_>, area: Area) -> Places {
     let is_roomy = area.h >= ROOMY_FROM_H;
-    let gap = if is_roomy { 26.0 } else { 20.0 };
-    let (clients, rest) = area.split_top(if is_roomy { 38.0 } else { 28.0 }, gap);
+    let gap = if is_roomy { ROOMY_WIRE_H } else { WIRE_H };
+    let (clients, rest) =
+        area.split_top(if is_roomy { ROOMY_ROW_CLIENT_H } else { ROW_CLIENT_H }, gap);
 
     let card_h = card.height(Area { h: rest.h * CARD_H_SHARE, ..rest }, true);
     let (card, pods) = rest.split_top(card_h, gap);

@@ -16,6 +16,9 @@ use crate::text::width_of;
 
 /// From this height, a pill has a status line and a knob.
 pub const STATUS_PILL_H: f64 = 36.0;
+/// How far each of a pill's two lines is from its middle, as a share of the other's font size.
+const NAME_RISE_SHARE: f64 = 0.64;
+const STATUS_DROP_SHARE: f64 = 0.6;
 
 /// What a pill shows besides the Pod's name and icon.
 #[derive(Clone, Copy, Debug, Default)]
@@ -241,7 +244,7 @@ impl Painter {
 
         let text = Area { w: text_w, ..area.padded(0.0, 2.0) };
         let (lines, shift) = name_lines(&pod.label, text, name_style);
-        let name_y = y - status_style.size() * 0.64;
+        let name_y = y - status_style.size() * NAME_RISE_SHARE;
         self.wrapped_name((x, name_y), text_w, lines, &pod.label, name_style);
 
         let detail_look = style.detail.and(style.look);
@@ -253,7 +256,7 @@ impl Painter {
         let text_style = status_style.ink(color);
         let mut statuses = style.detail.into_iter().chain([pod_status(pod)]);
         let status = statuses.find(|status| width_of(status, text_style) <= text_w);
-        let at = (x, y + size.name.size() * 0.6 + shift);
+        let at = (x, y + size.name.size() * STATUS_DROP_SHARE + shift);
         self.label(at, text_w, status.unwrap_or_else(|| short_status(pod)), text_style);
     }
 }

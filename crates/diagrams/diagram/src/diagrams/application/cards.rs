@@ -17,43 +17,113 @@ use crate::scene::Scene;
 use crate::style::{Ink, T12, T13, TextStyle};
 use crate::text::{fit, width_of};
 
-/// The height of a band or chip row, and of a line of text.
-const BAND: f64 = 22.0;
-const LINE: f64 = 20.0;
-const COMPACT_LINE: f64 = 18.0;
-/// The height of a pill.
-pub const PILL_H: f64 = 24.0;
-/// The most rows of bands or of chips. The last row counts the rest.
-const ROWS_MAX: usize = 3;
-const PADDING: f64 = 10.0;
-const NAME: TextStyle = T13.bold();
-const SMALL_NAME: TextStyle = T12.bold();
-
 /// The levels of [`severity`].
 const HEALTHY: u8 = 0;
 const WARNING: u8 = 1;
 const FAILING: u8 = 2;
 
+const NAME: TextStyle = T13.bold();
+const SMALL_NAME: TextStyle = T12.bold();
 const RADIUS: f64 = 8.0;
-const ENTRY_RADIUS: f64 = 14.0;
-/// The minimum width of a compact card, and of any card that isn't a workload.
+const PADDING: f64 = 10.0;
+/// How far the glow of a failing card reaches.
+const GLOW: f64 = 4.0;
+/// The range of widths of a standard workload, and of any other card.
+const STANDARD_W_MIN: f64 = 144.0;
+const STANDARD_W_MAX: f64 = 208.0;
 const SMALL_W_MIN: f64 = 124.0;
-/// The height of a card with two lines.
+const SMALL_W_MAX: f64 = 184.0;
+/// The height of a card with two lines, and their baselines.
 const TWO_LINES_H: f64 = 42.0;
-/// The line height on an entry point's card.
-const ENTRY_LINE: f64 = 17.0;
+const FIRST_BASELINE: f64 = 17.0;
+const SECOND_BASELINE: f64 = 34.0;
+/// The icon of a compact card or an entry point.
+const SMALL_KIND_ICON: f64 = 14.0;
+/// The width of a missing Service's card apart from its name.
+const MISSING_FRAME_W: f64 = 22.0;
+
+// A standard workload. Positions are measured from the bottom of its bands.
+const BODY_H: f64 = 48.0;
+const LINE: f64 = 20.0;
+const KIND_ICON: f64 = 16.0;
+const KIND_ICON_W: f64 = 22.0;
+const KIND_ICON_Y: f64 = 6.0;
+const NAME_BASELINE: f64 = 18.5;
+const READINESS_BASELINE: f64 = 38.0;
+/// Where wires meet it, without bands and with them.
+const ANCHOR_Y: f64 = 24.0;
+const BANDED_ANCHOR_Y: f64 = 13.0;
+
+// The Pods' icons, or the bar that replaces them.
+const DOTS_Y: f64 = 27.0;
+const DOTS_GAP: f64 = 4.0;
+const DOT_PITCH: f64 = 16.0;
+const DOT_SIZE_MAX: f64 = 14.0;
+const BAR_H: f64 = 8.0;
+
+/// The height of a row with a band or a chip.
+const BAND: f64 = 22.0;
+/// The most rows of bands or of chips. The last row counts the rest.
+const ROWS_MAX: usize = 3;
+
+// A Service's band.
+const BAND_RADIUS: f64 = 6.0;
+const BAND_BASELINE: f64 = 15.5;
+const BAND_TEXT_X: f64 = 29.0;
+const BAND_FRAME_W: f64 = 36.0;
+const PORT_GAP: f64 = 6.0;
+
+// The chip of a ConfigMap, Secret or PVC.
 const CHIP_H: f64 = 18.0;
-/// The width of a chip apart from its name.
+const CHIP_RADIUS: f64 = 4.0;
+const CHIP_ICON: f64 = 12.0;
+const CHIP_TEXT_X: f64 = 20.0;
+const CHIP_BASELINE: f64 = 13.0;
 const CHIP_FRAME_W: f64 = 26.0;
 /// The space below the last row of chips.
 const CHIPS_MARGIN: f64 = 3.0;
+
+// A compact workload.
 const COMPACT_PADDING: f64 = 8.0;
-/// The width of a compact card apart from its name and icons.
+const COMPACT_MARGIN: f64 = 5.0;
+const COMPACT_LINE: f64 = 18.0;
+const COMPACT_NAME_X: f64 = 27.0;
+const COMPACT_NAME_BASELINE: f64 = 16.0;
+const COMPACT_PROBLEM_BASELINE: f64 = 52.0;
+/// Its width apart from its name and icons.
 const COMPACT_FRAME_W: f64 = 33.0;
-/// The distance between the icons that stand for chips, and their size.
-const ICON_PITCH: f64 = 16.0;
-const ICON_SIZE: f64 = 13.0;
+
+// The second line of a compact workload.
+const COMPACT_DOTS_Y: f64 = 24.0;
 const COMPACT_DOT_PITCH: f64 = 12.0;
+const COMPACT_BAR_W: f64 = 24.0;
+const COMPACT_COUNT_W: f64 = 64.0;
+const COMPACT_PORT_Y: f64 = 22.0;
+const COMPACT_PORT_H: f64 = 16.0;
+
+// The icons that stand for its chips, on its first line or its second.
+const ICON_SIZE: f64 = 13.0;
+const ICON_PITCH: f64 = 16.0;
+const COMPACT_ICONS_INSET: f64 = 21.0;
+const COMPACT_ICONS_Y: f64 = 5.0;
+const COMPACT_ICONS_BELOW_Y: f64 = 23.5;
+
+// An entry point, or a Service with its own card.
+const ENTRY_RADIUS: f64 = 14.0;
+const ENTRY_ICON_W: f64 = 20.0;
+const ENTRY_TITLE_H: f64 = 28.0;
+const ENTRY_TITLE_Y: f64 = 14.0;
+const ENTRY_TITLE_FRAME_W: f64 = 48.0;
+const ENTRY_LINE: f64 = 17.0;
+const ENTRY_LINES_BASELINE: f64 = 35.5;
+const ENTRY_LINE_FRAME_W: f64 = 28.0;
+
+/// The height of the pill that stands for a card elsewhere.
+pub const PILL_H: f64 = 24.0;
+const PILL_BASELINE: f64 = 16.0;
+/// Its width apart from its label, and the least that is left of that in a narrow pill.
+const PILL_FRAME_W: f64 = 40.0;
+const PILL_FRAME_W_MIN: f64 = 32.0;
 
 /// A card with its children, each kind with the most severe first.
 pub struct CardView<'a> {
@@ -209,13 +279,13 @@ pub fn pill_label(namespace: &str, name: &str, here: &str) -> String {
 /// Returns a node's width, height and anchor line. The width never depends on a status.
 pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
     let (w_min, w_max) = match level {
-        Level::Standard => (144.0, 208.0),
-        _ => (SMALL_W_MIN, 184.0),
+        Level::Standard => (STANDARD_W_MIN, STANDARD_W_MAX),
+        _ => (SMALL_W_MIN, SMALL_W_MAX),
     };
     let view = match body {
         Body::Lane => return (0.0, 2.0, 1.0),
         Body::Pill { namespace, name, .. } => {
-            let w = width_of(&pill_label(namespace, name, here), T12) + 40.0;
+            let w = width_of(&pill_label(namespace, name, here), T12) + PILL_FRAME_W;
             return (w.min(w_max).ceil(), PILL_H, PILL_H / 2.0);
         }
         Body::Card(view) => view,
@@ -236,16 +306,16 @@ pub fn measure(body: Body<'_>, here: &str, level: Level) -> (f64, f64, f64) {
             let w = view.content_w();
             let top = rows_height(&view.services);
             let chips_h = rows_height(&view.chips);
-            let anchor = if top > 0.0 { top + 13.0 } else { 24.0 };
-            (w, top + 48.0 + LINE * problem_lines + chips_h, anchor)
+            let anchor = if top > 0.0 { top + BANDED_ANCHOR_Y } else { ANCHOR_Y };
+            (w, top + BODY_H + LINE * problem_lines + chips_h, anchor)
         }
-        Role::Missing => (width_of(name, T12) + 22.0, TWO_LINES_H, TWO_LINES_H / 2.0),
+        Role::Missing => (width_of(name, T12) + MISSING_FRAME_W, TWO_LINES_H, TWO_LINES_H / 2.0),
         Role::Entry | Role::Service => {
             let kind_w =
                 if view.card.role == Role::Entry { width_of(&view.card.kind, T12) } else { 0.0 };
-            let lines = view.card.lines.iter().map(|line| width_of(line, T12) + 28.0);
-            let w = lines.fold(kind_w + width_of(name, SMALL_NAME) + 48.0, f64::max);
-            let h = 28.0 + ENTRY_LINE * view.card.lines.len() as f64;
+            let lines = view.card.lines.iter().map(|line| width_of(line, T12) + ENTRY_LINE_FRAME_W);
+            let w = lines.fold(kind_w + width_of(name, SMALL_NAME) + ENTRY_TITLE_FRAME_W, f64::max);
+            let h = ENTRY_TITLE_H + ENTRY_LINE * view.card.lines.len() as f64;
             (w, h + ENTRY_LINE * problem_lines, (h / 2.0).floor())
         }
     };
@@ -285,14 +355,16 @@ fn pill(painter: &mut Painter, label: &str, is_failing: bool, [x, y, w]: [f64; 3
         ("map-pill", T12.quiet())
     };
     painter.rect(x, y, w, PILL_H, PILL_H / 2.0, frame);
-    painter.fitted(x + 10.0, y + 16.0, w - 32.0, label, text);
+    painter.fitted(x + PADDING, y + PILL_BASELINE, w - PILL_FRAME_W_MIN, label, text);
     painter.path(format!("M{} {}l6-6m-5 0h5v5", n(x + w - 18.0), n(y + 15.0)), "map-icon");
 }
 
 /// Draws a card's shadow and outline.
 pub fn frame(painter: &mut Painter, view: &CardView<'_>, w: f64, h: f64, radius: f64) {
     match view.severity() {
-        FAILING => painter.rect(-4.0, -4.0, w + 8.0, h + 8.0, radius + 4.0, "map-glow"),
+        FAILING => {
+            painter.rect(-GLOW, -GLOW, w + 2.0 * GLOW, h + 2.0 * GLOW, radius + GLOW, "map-glow")
+        }
         _ => painter.rect(-0.5, 1.0, w + 1.0, h + 1.5, radius + 1.0, "map-shadow"),
     }
     painter.rect(0.0, 0.0, w, h, radius, view.outline());
@@ -305,8 +377,8 @@ fn missing(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
     };
     scene.item(view.item, [x, y, w, h, RADIUS], "map-node", |painter| {
         painter.rect(0.0, 0.0, w, h, RADIUS, outline);
-        painter.fitted(PADDING, 17.0, w - 2.0 * PADDING, &view.item.name, T12);
-        painter.fitted(PADDING, 34.0, w - 2.0 * PADDING, &view.item.state.word, style);
+        painter.fitted(PADDING, FIRST_BASELINE, w - 2.0 * PADDING, &view.item.name, T12);
+        painter.fitted(PADDING, SECOND_BASELINE, w - 2.0 * PADDING, &view.item.state.word, style);
     });
 }
 
@@ -321,15 +393,25 @@ fn entry(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], level: 
         let kind = if is_entry { view.card.kind.as_str() } else { "" };
         let kind_w = if is_entry { width_of(kind, T12) + 4.0 } else { 0.0 };
         let name_w = width_of(&view.item.name, SMALL_NAME).ceil().min(w - 40.0 - kind_w);
-        let left = ((w - 20.0 - kind_w - name_w) / 2.0).floor();
-        painter.glyph(view.glyph(), left, 7.0, 14.0);
-        painter.label_if_fits((left + 20.0, 14.0), kind_w, kind, T12.quiet());
-        painter.name((left + 20.0 + kind_w, 14.0), name_w, &view.item.name, SMALL_NAME);
+        let left = ((w - ENTRY_ICON_W - kind_w - name_w) / 2.0).floor();
+        painter.glyph(view.glyph(), left, 7.0, SMALL_KIND_ICON);
+        painter.label_if_fits((left + ENTRY_ICON_W, ENTRY_TITLE_Y), kind_w, kind, T12.quiet());
+        painter.name(
+            (left + ENTRY_ICON_W + kind_w, ENTRY_TITLE_Y),
+            name_w,
+            &view.item.name,
+            SMALL_NAME,
+        );
 
         let lines = view.card.lines.iter().map(|line| (line.as_str(), T12.quiet()));
         for (row, (line, style)) in lines.chain(view.problem(level)).enumerate() {
             let text = fit(line, w - 16.0, style);
-            painter.text(w / 2.0, 35.5 + ENTRY_LINE * row as f64, text, style.centered());
+            painter.text(
+                w / 2.0,
+                ENTRY_LINES_BASELINE + ENTRY_LINE * row as f64,
+                text,
+                style.centered(),
+            );
         }
     });
 }
@@ -340,19 +422,25 @@ fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], leve
     let inner = w - 2.0 * PADDING;
     let chips_top = h - CHIPS_MARGIN - rows_height(&view.chips);
     let readiness = view.readiness(false);
-    let dots_w = inner - width_of(&readiness, T12) - 4.0;
+    let dots_w = inner - width_of(&readiness, T12) - DOTS_GAP;
 
     scene.item(view.item, [x, y, w, h, RADIUS], "map-node", |painter| {
         frame(painter, view, w, h, RADIUS);
-        painter.glyph(view.glyph(), PADDING, top + 6.0, 16.0);
-        painter.fitted(PADDING + 22.0, top + 18.5, inner - 20.0, &view.item.name, NAME);
+        painter.glyph(view.glyph(), PADDING, top + KIND_ICON_Y, KIND_ICON);
+        painter.fitted(
+            PADDING + KIND_ICON_W,
+            top + NAME_BASELINE,
+            inner - 20.0,
+            &view.item.name,
+            NAME,
+        );
 
         let ink = match (&view.card.readiness, severity(view.item)) {
             (Readiness::Ready(0), FAILING) => Ink::Failed,
             (Readiness::Ready(0), WARNING) => Ink::Warning,
             _ => Ink::Quiet,
         };
-        painter.text(w - PADDING, top + 38.0, readiness, T12.right().ink(ink));
+        painter.text(w - PADDING, top + READINESS_BASELINE, readiness, T12.right().ink(ink));
         if let Some((text, style)) = view.problem(level) {
             painter.fitted(PADDING, chips_top - 6.0, inner, text, style);
         }
@@ -363,7 +451,7 @@ fn workload(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4], leve
     }
     more(scene, view, &view.services, [x + PADDING, y + top - BAND + 2.0, inner]);
 
-    dots(scene, view, &view.pods, [x + PADDING, y + top + 27.0, dots_w], 16.0);
+    dots(scene, view, &view.pods, [x + PADDING, y + top + DOTS_Y, dots_w], DOT_PITCH);
 
     for (row, item) in shown(&view.chips).iter().enumerate() {
         chip(scene, item, [x + PADDING, y + chips_top + BAND * row as f64, inner]);
@@ -409,7 +497,7 @@ fn band(scene: &mut Scene, view: &CardView<'_>, service: &Rc<Item>, at: [f64; 3]
         _ => ("map-band", T12.quiet(), view.band_name(service)),
     };
 
-    scene.item(service, [x, y, w, BAND, 6.0], fill, |painter| {
+    scene.item(service, [x, y, w, BAND, BAND_RADIUS], fill, |painter| {
         // Only the first band follows the card's rounded corners.
         let r = if is_first { 7 } else { 0 };
         let right = n(w - 0.5);
@@ -421,13 +509,13 @@ fn band(scene: &mut Scene, view: &CardView<'_>, service: &Rc<Item>, at: [f64; 3]
 
         // A problem matters more than the port.
         let port = port(service);
-        let mut room = w - 36.0;
-        let port_w = width_of(&port, style) + 6.0;
+        let mut room = w - BAND_FRAME_W;
+        let port_w = width_of(&port, style) + PORT_GAP;
         if severity(service) == HEALTHY || width_of(text, style) + port_w <= room {
-            painter.text(w - PADDING, 15.5, port, style.right());
+            painter.text(w - PADDING, BAND_BASELINE, port, style.right());
             room -= port_w;
         }
-        painter.fitted(29.0, 15.5, room, text, style);
+        painter.fitted(BAND_TEXT_X, BAND_BASELINE, room, text, style);
     });
 }
 
@@ -439,10 +527,10 @@ fn chip(scene: &mut Scene, item: &Rc<Item>, [x, y, room]: [f64; 3]) {
         _ => ("map-chip", T12.quiet()),
     };
     let w = (width_of(&item.name, style) + CHIP_FRAME_W).ceil().min(room);
-    scene.item(item, [x, y, w, CHIP_H, 4.0], "map-part", |painter| {
-        painter.rect(0.0, 0.0, w, CHIP_H, 4.0, outline);
-        painter.glyph(chip_glyph(item), 4.0, 3.0, 12.0);
-        painter.fitted(20.0, 13.0, w - CHIP_FRAME_W, &item.name, style);
+    scene.item(item, [x, y, w, CHIP_H, CHIP_RADIUS], "map-part", |painter| {
+        painter.rect(0.0, 0.0, w, CHIP_H, CHIP_RADIUS, outline);
+        painter.glyph(chip_glyph(item), 4.0, 3.0, CHIP_ICON);
+        painter.fitted(CHIP_TEXT_X, CHIP_BASELINE, w - CHIP_FRAME_W, &item.name, style);
     });
 }
 
@@ -459,11 +547,11 @@ fn chip_glyph(chip: &Item) -> &'static str {
 fn dots(scene: &mut Scene, view: &CardView<'_>, pods: &[&Rc<Item>], at: [f64; 3], pitch: f64) {
     let [x, y, w] = at;
     let total = view.pod_count();
-    let side = pitch.min(14.0);
+    let side = pitch.min(DOT_SIZE_MAX);
     let glyph = |mark: StatusIcon| format!("m-{}", mark_name(mark));
     if !pods.is_empty() && pods.len() as f64 * pitch <= w {
-        for (i, pod) in pods.iter().enumerate() {
-            let at = [x + pitch * i as f64, y, side, side, side / 2.0];
+        for (index, pod) in pods.iter().enumerate() {
+            let at = [x + pitch * index as f64, y, side, side, side / 2.0];
             scene.item(pod, at, "map-part", |painter| {
                 painter.glyph(glyph(pod.state.mark), 0.0, 0.0, side)
             });
@@ -474,6 +562,7 @@ fn dots(scene: &mut Scene, view: &CardView<'_>, pods: &[&Rc<Item>], at: [f64; 3]
     for pod in pods.iter() {
         scene.stand_in(&pod.key, &view.item.key);
     }
+
     let painter = scene.painter();
     let mut left = x;
     if let ([(mark, _)], 1) = (&view.card.pods[..], total) {
@@ -487,7 +576,7 @@ fn dots(scene: &mut Scene, view: &CardView<'_>, pods: &[&Rc<Item>], at: [f64; 3]
     for (mark, number) in &view.card.pods {
         let part = SEGMENT_W_MIN + shared * f64::from(*number) / total as f64;
         let class = format!("map-inert map-bar {}", mark_name(*mark));
-        painter.rect(left, y + side / 2.0 - 4.0, part - 1.0, 8.0, 2.5, class);
+        painter.rect(left, y + side / 2.0 - BAR_H / 2.0, part - 1.0, BAR_H, 2.5, class);
         left += part;
     }
 }
@@ -504,42 +593,60 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
 
     let icons = chip_icons(view);
     let port = view.services.first().map(|service| port(service)).unwrap_or_default();
-    let port_w = if view.services.is_empty() { 0.0 } else { width_of(&port, T12).ceil() + 6.0 };
+    let port_w =
+        if view.services.is_empty() { 0.0 } else { width_of(&port, T12).ceil() + PORT_GAP };
     let dots_w = match view.pod_count() {
         count @ 0..=DOTS_MAX => COMPACT_DOT_PITCH * count as f64,
-        _ => 24.0,
+        _ => COMPACT_BAR_W,
     };
     let has_count =
         !(1..=DOTS_MAX).contains(&view.pod_count()) || view.card.readiness == Readiness::Status;
 
     // The icons move to the second line if the name needs their space.
     let icons_w = ICON_PITCH * icons.len() as f64;
-    let used = 16.0 + dots_w + port_w + if has_count { 64.0 } else { 0.0 };
+    let used =
+        2.0 * COMPACT_PADDING + dots_w + port_w + if has_count { COMPACT_COUNT_W } else { 0.0 };
     let is_below = width_of(&view.item.name, SMALL_NAME) + COMPACT_FRAME_W + icons_w > w
         && used + icons_w <= w;
     let [above_w, below_w] = if is_below { [0.0, icons_w] } else { [icons_w, 0.0] };
-    let (icon_x, icon_y) = if is_below { (w - 21.0 - port_w, 23.5) } else { (w - 21.0, 5.0) };
+    let (icon_x, icon_y) = if is_below {
+        (w - COMPACT_ICONS_INSET - port_w, COMPACT_ICONS_BELOW_Y)
+    } else {
+        (w - COMPACT_ICONS_INSET, COMPACT_ICONS_Y)
+    };
 
     scene.item(view.item, [x, y, w, h, RADIUS], "map-node", |painter| {
         frame(painter, view, w, h, RADIUS);
-        painter.glyph(view.glyph(), COMPACT_PADDING, 5.0, 14.0);
-        painter.fitted(27.0, 16.0, w - COMPACT_FRAME_W - above_w, &view.item.name, SMALL_NAME);
+        painter.glyph(view.glyph(), COMPACT_PADDING, COMPACT_ICONS_Y, SMALL_KIND_ICON);
+        painter.fitted(
+            COMPACT_NAME_X,
+            COMPACT_NAME_BASELINE,
+            w - COMPACT_FRAME_W - above_w,
+            &view.item.name,
+            SMALL_NAME,
+        );
         if has_count {
-            let left = COMPACT_PADDING + dots_w + dots_w.min(4.0);
+            let left = COMPACT_PADDING + dots_w + dots_w.min(DOTS_GAP);
             painter.fitted(
                 left,
-                34.0,
-                w - left - 5.0 - port_w - below_w,
+                SECOND_BASELINE,
+                w - left - COMPACT_MARGIN - port_w - below_w,
                 &view.readiness(true),
                 T12.quiet(),
             );
         }
         if let Some((text, style)) = view.problem(Level::Compact) {
-            painter.fitted(COMPACT_PADDING, 52.0, w - 14.0, text, style);
+            painter.fitted(COMPACT_PADDING, COMPACT_PROBLEM_BASELINE, w - 14.0, text, style);
         }
     });
 
-    dots(scene, view, &view.pods, [x + COMPACT_PADDING, y + 24.0, dots_w], COMPACT_DOT_PITCH);
+    dots(
+        scene,
+        view,
+        &view.pods,
+        [x + COMPACT_PADDING, y + COMPACT_DOTS_Y, dots_w],
+        COMPACT_DOT_PITCH,
+    );
     for (index, chip) in icons.iter().enumerate() {
         let bounds =
             [x + icon_x - ICON_PITCH * index as f64, y + icon_y, ICON_SIZE, ICON_SIZE, 3.0];
@@ -549,9 +656,15 @@ fn compact(scene: &mut Scene, view: &CardView<'_>, [x, y, w, h]: [f64; 4]) {
     }
 
     if let Some(service) = view.services.first() {
-        let bounds = [x + w - 5.0 - port_w, y + 22.0, port_w, 16.0, 4.0];
+        let bounds = [
+            x + w - COMPACT_MARGIN - port_w,
+            y + COMPACT_PORT_Y,
+            port_w,
+            COMPACT_PORT_H,
+            CHIP_RADIUS,
+        ];
         scene.item(service, bounds, "map-part", |painter| {
-            painter.rect(0.0, 0.0, port_w, 16.0, 4.0, "hit");
+            painter.rect(0.0, 0.0, port_w, COMPACT_PORT_H, CHIP_RADIUS, "hit");
             painter.text(port_w - 3.0, 12.0, port, T12.right().quiet());
         });
     }

@@ -34,6 +34,13 @@ const GAP: f64 = 8.0;
 /// The share of the provider that its title gets, beside and above the load balancer.
 const TITLE_W_SHARE: f64 = 0.48;
 const TITLE_H_SHARE: f64 = 0.46;
+/// Where kubectl's wire meets the API server, from its left edge.
+const STACKED_WIRE_X: f64 = 6.0;
+const WIRE_X: f64 = 16.0;
+
+const KUBECTL_NAME_H: f64 = 16.0;
+const KUBECTL_ICON_MAX: f64 = 30.0;
+const TIGHT_PADDING: f64 = 4.0;
 
 /// The places of the control plane and its neighbors.
 pub struct Places {
@@ -89,7 +96,7 @@ pub fn draw_kubectl(
 
     let (area, points) = if places.is_stacked {
         let area = places.kubectl.split_bottom(STACKED_KUBECTL_H, 0.0).0;
-        let x = bar.x + 6.0;
+        let x = bar.x + STACKED_WIRE_X;
         (area, vec![(x, area.bottom()), (x, bar.y + 2.0)])
     } else {
         // The labels of writes follow the wire, so it stays between the rows of text.
@@ -97,7 +104,7 @@ pub fn draw_kubectl(
         let area = area.split_bottom(area.h.min(KUBECTL_W), 0.0).0;
         let x = area.center_x();
         let y = bar.y - wire_h / 2.0;
-        let end_x = bar.x + 16.0;
+        let end_x = bar.x + WIRE_X;
         (area, vec![(x, area.bottom()), (x, y), (end_x, y), (end_x, bar.y)])
     };
     scene.way(KUBECTL, &api_server.key, &points, super::wire_class(runs(api_server)));
@@ -116,8 +123,8 @@ pub fn draw_kubectl(
             );
         }
 
-        let (name, above) = area.split_bottom(16.0, 0.0);
-        let size = (above.h - 2.0).min(30.0);
+        let (name, above) = area.split_bottom(KUBECTL_NAME_H, 0.0);
+        let size = (above.h - 2.0).min(KUBECTL_ICON_MAX);
         painter.icon((area.center_x(), name.y - size / 2.0), size, "k-client");
         let at = (area.center_x(), name.center_y());
         painter.label(at, area.w, &kubectl.label, T13.bold().centered());
@@ -131,7 +138,7 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
     let area = places.provider;
     let divide = |area: Area| {
         if places.is_stacked {
-            area.padded(PADDING, 4.0).split_left(area.w * TITLE_W_SHARE, 4.0)
+            area.padded(PADDING, TIGHT_PADDING).split_left(area.w * TITLE_W_SHARE, TIGHT_PADDING)
         } else {
             area.padded(PADDING, PADDING).split_top((area.h - 2.0 * PADDING) * TITLE_H_SHARE, 2.0)
         }
@@ -167,7 +174,7 @@ pub fn draw_provider(scene: &mut Scene, board: &Board, places: &Places) -> Optio
             others => format!("{} +{others}", shown.label),
         };
         let caption = (t!("plane-load-balancer"), T12.quiet());
-        draw_title(painter, card.inset(4.0), "k-load-balancer", &name, caption);
+        draw_title(painter, card.inset(TIGHT_PADDING), "k-load-balancer", &name, caption);
     });
 
     balancers.iter().any(|balancer| !is_pending(balancer)).then_some(card.right_center())
@@ -198,15 +205,18 @@ fn draw_title(
     (caption, style): (&str, TextStyle),
 ) {
     const ICON: f64 = 24.0;
+    /// How far the caption and the name are from the middle.
+    const CAPTION_RISE: f64 = 7.5;
+    const NAME_DROP: f64 = 7.0;
 
     let y = area.center_y();
-    let (icon, mut text) = area.split_left(ICON + 6.0, 4.0);
+    let (icon, mut text) = area.split_left(ICON + PADDING, TIGHT_PADDING);
     if width_of(caption, style) <= text.w {
         painter.icon((icon.center_x(), y), ICON, glyph);
     } else {
         text = area.inset(3.0);
     }
 
-    let has_caption = painter.label_if_fits((text.x, y - 7.5), text.w, caption, style);
-    painter.name((text.x, if has_caption { y + 7.0 } else { y }), text.w, name, T13.bold());
+    let has_caption = painter.label_if_fits((text.x, y - CAPTION_RISE), text.w, caption, style);
+    painter.name((text.x, if has_caption { y + NAME_DROP } else { y }), text.w, name, T13.bold());
 }

@@ -40,6 +40,19 @@ const QUEUE_GAP: f64 = 10.0;
 const KUBECTL_WIRE_W: f64 = 12.0;
 const NARROW_GAP: f64 = 4.0;
 const TITLE_ICON_MAX: f64 = 22.0;
+/// The space beside the icons in the title.
+const ICON_MARGIN: f64 = 4.0;
+/// How far a caption and the name below it are from the middle of the title.
+const CAPTION_RISE: f64 = 8.0;
+const NAME_DROP: f64 = 7.0;
+/// The space around the unscheduled Pods, which is less up to the height that follows.
+const QUEUE_PADDING: f64 = 4.0;
+const LOW_QUEUE_H: f64 = 40.0;
+
+const TITLE_MARGIN: f64 = 5.0;
+const ICON_GAP: f64 = 5.0;
+const CAPTION_GAP: f64 = 8.0;
+const CROSS_RADIUS: f64 = 4.5;
 
 /// The drawn control plane.
 pub struct Plane<'a> {
@@ -62,7 +75,7 @@ pub fn draw<'a>(
     let Dimensions { padding, component_h, wire_h, api_server_h, .. } = *dimensions;
     let has_title_above = dimensions.has_title_above || area.is_narrow();
     // The title is in place of most of the top padding.
-    let top_h = if has_title_above { TITLE_H + 5.0 } else { padding };
+    let top_h = if has_title_above { TITLE_H + TITLE_MARGIN } else { padding };
     let height = top_h + component_h + wire_h + api_server_h + padding;
     let places = outside::Places::around(board, area, height);
 
@@ -135,10 +148,10 @@ fn draw_title(scene: &mut Scene, board: &Board, nodes: &[&Rc<Item>], area: Area)
 
     let pitch = (icons.w / nodes.len() as f64).min(ICON + 6.0);
     for (index, node) in nodes.iter().enumerate() {
-        let (x, y) = (icons.x + 4.0 + index as f64 * pitch, icons.center_y() - ICON / 2.0);
-        let size = ICON.min(pitch - 4.0);
-        scene.item(node, [x, y, size, size, 4.0], "node", |painter| {
-            painter.rect(0.0, 0.0, size, size, 4.0, "hit");
+        let (x, y) = (icons.x + ICON_MARGIN + index as f64 * pitch, icons.center_y() - ICON / 2.0);
+        let size = ICON.min(pitch - ICON_MARGIN);
+        scene.item(node, [x, y, size, size, ICON_MARGIN], "node", |painter| {
+            painter.rect(0.0, 0.0, size, size, ICON_MARGIN, "hit");
             painter.glyph(node::glyph(node), 0.0, 0.0, size);
         });
     }
@@ -152,20 +165,20 @@ fn draw_caption(
     (caption, color): (&str, Ink),
     glyph: String,
 ) {
-    let size = (area.h - 4.0).min(TITLE_ICON_MAX);
-    let (icon, text) = area.split_left(size + 4.0, 5.0);
+    let size = (area.h - ICON_MARGIN).min(TITLE_ICON_MAX);
+    let (icon, text) = area.split_left(size + ICON_MARGIN, ICON_GAP);
     let y = area.center_y();
     painter.rounded(area, TITLE_RADIUS, "hit");
     painter.glyph(glyph, icon.right() - size, y - size / 2.0, size);
 
     let style = T12.ink(color);
     if area.h > TITLE_H + 6.0 && !caption.is_empty() {
-        let has_caption = painter.label_if_fits((text.x, y - 8.0), text.w, caption, style);
-        let name_y = if has_caption { y + 7.0 } else { y };
+        let has_caption = painter.label_if_fits((text.x, y - CAPTION_RISE), text.w, caption, style);
+        let name_y = if has_caption { y + NAME_DROP } else { y };
         return painter.name((text.x, name_y), text.w, name, T13.bold());
     }
 
-    let (_, beside) = text.split_left(width_of(name, T13.bold()), 8.0);
+    let (_, beside) = text.split_left(width_of(name, T13.bold()), CAPTION_GAP);
     painter.name((text.x, y), text.w, name, T13.bold());
     painter.label_if_fits((beside.x, y), beside.w, caption, style);
 }
@@ -219,7 +232,7 @@ fn draw_wire(scene: &mut Scene, item: &Item, api_server: &Item, area: Area, leng
     } else if is_connected(item, api_server) {
         painter.down(x, top, top + length, "wire flush");
     } else {
-        painter.cross(x, top + length / 2.0, 4.5);
+        painter.cross(x, top + length / 2.0, CROSS_RADIUS);
     }
 }
 
@@ -243,7 +256,9 @@ fn draw_queue(scene: &mut Scene, board: &Board, queue: &Rc<Item>, area: Area) {
     let slots = slots(board, Some(&queue.key), &[Kind::Pod]);
     let unsent = counted_by(board, "more/", "Pod", "Pending");
     let grid = PodGrid { slots, unsent, ..PodGrid::default() };
-    let placement = grid.place_in_row(area.padded(4.0, if area.h > 40.0 { 4.0 } else { 2.0 }));
+    let placement = grid.place_in_row(
+        area.padded(QUEUE_PADDING, if area.h > LOW_QUEUE_H { QUEUE_PADDING } else { 2.0 }),
+    );
 
     scene.item(queue, [area.x, area.y, area.w, area.h, component::RADIUS], "lane", |painter| {
         // A dot needs a light background. Otherwise, a click here opens the API server.

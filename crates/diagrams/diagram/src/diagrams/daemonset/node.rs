@@ -51,6 +51,29 @@ const GAP: f64 = 5.0;
 const ROOMY_PADDING: f64 = 10.0;
 /// From this height, the row with the node's name has a caption, or else larger text.
 const TALL_NAME_ROW_H: f64 = 30.0;
+/// The height of a node's base, from the highest node to the lowest.
+const TALL_BASE_H: f64 = 74.0;
+const MEDIUM_BASE_H: f64 = 42.0;
+const LOW_BASE_H: f64 = 24.0;
+const BASE_H_MIN: f64 = 18.0;
+/// From this size, the space above the base has more padding. Below the last, it has hardly any.
+const ROOMY_FROM_W: f64 = 170.0;
+const ROOMY_FROM_H: f64 = 70.0;
+const PADDED_FROM_H: f64 = 46.0;
+/// The icon beside a node's name, and the gap after it.
+const LARGE_ICON: f64 = 20.0;
+const ICON: f64 = 14.0;
+const ICON_GAP: f64 = 6.0;
+/// How far a caption and the name above it are from the middle of their row.
+const CAPTION_DROP: f64 = 5.0;
+const NAME_RISE: f64 = 9.0;
+
+const PILL_GAP: f64 = 8.0;
+const LARGE_REASON_FROM_H: f64 = 60.0;
+const REASON_MARGINS: f64 = 14.0;
+const BACKGROUND_SPARE_W: f64 = 20.0;
+const BASE_PADDING: f64 = 6.0;
+const CHIP_MARGIN: f64 = 3.0;
 
 /// A node with its Pods.
 pub struct Node<'a> {
@@ -123,10 +146,10 @@ impl<'a> Node<'a> {
     /// Draws the node, and returns the area of its daemon Pod.
     pub fn draw(&self, scene: &mut Scene, area: Area, needs: Needs) -> Area {
         let base_h = match area.h {
-            TALL_FROM_H.. => 74.0,
-            MEDIUM_FROM_H.. => 42.0,
-            LOW_FROM_H.. => 24.0,
-            _ => 18.0,
+            TALL_FROM_H.. => TALL_BASE_H,
+            MEDIUM_FROM_H.. => MEDIUM_BASE_H,
+            LOW_FROM_H.. => LOW_BASE_H,
+            _ => BASE_H_MIN,
         };
         let look = if severity(self.item) > 1 { Look::Failed } else { Look::Normal };
         scene.object(self.item, area, REGION_RADIUS, &mut |painter, area| {
@@ -135,9 +158,10 @@ impl<'a> Node<'a> {
         });
 
         let (_, above) = area.split_bottom(base_h, 0.0);
-        let is_roomy = area.w >= needs.pill_w.max(170.0) + 2.0 * ROOMY_PADDING && above.h >= 70.0;
+        let is_roomy = area.w >= needs.pill_w.max(ROOMY_FROM_W) + 2.0 * ROOMY_PADDING
+            && above.h >= ROOMY_FROM_H;
         let padding = if is_roomy { ROOMY_PADDING } else { GAP };
-        let inner = above.padded(padding, if above.h >= 46.0 { padding } else { 2.0 });
+        let inner = above.padded(padding, if above.h >= PADDED_FROM_H { padding } else { 2.0 });
 
         let pill_h = if needs.other_pods > 0 && TWO_LOW_ROWS_H.contains(&inner.h) {
             LOW_PILL_H
@@ -147,7 +171,7 @@ impl<'a> Node<'a> {
                 .clamp(PILL_H_MIN, PILL_H_MAX)
                 .min(inner.h)
         };
-        let (row, mut rest) = inner.split_top(pill_h, 8.0);
+        let (row, mut rest) = inner.split_top(pill_h, PILL_GAP);
         let pill = row.centered(PILL_W_MAX, pill_h);
 
         let sign = self.taint_sign(rest);
@@ -219,7 +243,8 @@ impl<'a> Node<'a> {
         painter.placeholder(pill, "");
 
         let (x, mut y) = pill.center();
-        let is_large = pill.h >= 60.0 && width_of(reason, T14) <= pill.w - 28.0;
+        let is_large =
+            pill.h >= LARGE_REASON_FROM_H && width_of(reason, T14) <= pill.w - 2.0 * REASON_MARGINS;
         let (title_style, style, offset) = if is_large {
             (T18.bold().centered(), T14.quiet().centered(), 10.5)
         } else {
@@ -229,7 +254,7 @@ impl<'a> Node<'a> {
             painter.label((x, y - offset), pill.w, t!("drawing-no-pod"), title_style);
             y += offset;
         }
-        painter.first_label((x, y), pill.w - 14.0, &[reason, short], style);
+        painter.first_label((x, y), pill.w - REASON_MARGINS, &[reason, short], style);
     }
 
     /// Stacks the other Pods on the base, and counts those for which there is no space.
@@ -247,7 +272,7 @@ impl<'a> Node<'a> {
             count_fitting(area.h - COUNT_H - GAP, h, GAP)
         };
 
-        let mut rest = area.centered(BACKGROUND_W.max(whole_w + 20.0), area.h);
+        let mut rest = area.centered(BACKGROUND_W.max(whole_w + BACKGROUND_SPARE_W), area.h);
         let shown = &self.background[..rows.min(self.background.len())];
         for pod in shown {
             let row;
@@ -266,12 +291,14 @@ impl<'a> Node<'a> {
     }
 
     fn draw_base(&self, painter: &mut Painter, base: Area) {
-        let inner = base.inset(6.0);
+        let inner = base.inset(BASE_PADDING);
         let chips = self.chips();
 
         let name_row = if base.h > 2.0 * CONTROL_H {
-            let (chip_row, name_row) =
-                inner.padded(0.0, 3.0).moved(0.0, -3.0).split_bottom(CONTROL_H, 0.0);
+            let (chip_row, name_row) = inner
+                .padded(0.0, CHIP_MARGIN)
+                .moved(0.0, -CHIP_MARGIN)
+                .split_bottom(CONTROL_H, 0.0);
             draw_chips(painter, chip_row, &chips);
             if chips.is_empty() { inner } else { name_row.moved(0.0, 2.0) }
         } else if base.h > CONTROL_H {
@@ -299,17 +326,18 @@ impl<'a> Node<'a> {
         let mut y = row.center_y();
         let style = T12.centered().ink(look.ink());
         let has_caption = row.h >= TALL_NAME_ROW_H
-            && painter.label_if_fits((row.center_x(), y + 5.0), row.w, caption, style);
+            && painter.label_if_fits((row.center_x(), y + CAPTION_DROP), row.w, caption, style);
         if has_caption {
-            y -= 9.0;
+            y -= NAME_RISE;
         }
 
-        let is_large =
-            !has_caption && row.h >= TALL_NAME_ROW_H && width_of(label, T15.bold()) + 26.0 <= row.w;
-        let (style, icon) = if is_large { (T15.bold(), 20.0) } else { (T13.bold(), 14.0) };
+        let is_large = !has_caption
+            && row.h >= TALL_NAME_ROW_H
+            && width_of(label, T15.bold()) + (LARGE_ICON + ICON_GAP) <= row.w;
+        let (style, icon) = if is_large { (T15.bold(), LARGE_ICON) } else { (T13.bold(), ICON) };
         let name_w = width_of(label, style);
-        let has_icon = state.mark != StatusIcon::Ready || name_w + icon + 12.0 <= row.w;
-        let icon_w = if has_icon { icon + 6.0 } else { 0.0 };
+        let has_icon = state.mark != StatusIcon::Ready || name_w + icon + 2.0 * ICON_GAP <= row.w;
+        let icon_w = if has_icon { icon + ICON_GAP } else { 0.0 };
 
         let line = row.centered(icon_w + name_w, row.h);
         match state.mark {
@@ -324,11 +352,15 @@ impl<'a> Node<'a> {
     /// Each comes with the path of its field.
     fn chips(&self) -> Vec<(Control<'a>, String)> {
         let chip = |label: &NodeLabel| {
-            let (kind, fill) = match (label.is_set, label.is_required) {
-                (true, true) => (HandleKind::RemoveLabel, ChipFill::Solid),
-                (true, false) => (HandleKind::RemoveLabel, ChipFill::Plain),
-                (false, _) => (HandleKind::AddLabel, ChipFill::Empty),
+            let kind = if label.is_set { HandleKind::RemoveLabel } else { HandleKind::AddLabel };
+            let fill = if !label.is_set {
+                ChipFill::Empty
+            } else if label.is_required {
+                ChipFill::Solid
+            } else {
+                ChipFill::Plain
             };
+
             // A prefix such as `kubernetes.io/` would leave no space for the rest.
             let key = label.key.rsplit('/').next().unwrap_or_default();
             let handle = self.item.handle_on(kind, &label.key);

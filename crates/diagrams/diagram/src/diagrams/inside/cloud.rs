@@ -29,6 +29,11 @@ const STACKED_HEIGHTS: [f64; 5] = [128.0, 30.0, 92.0, 30.0, 200.0];
 /// The shares of the height for the service, node and route controllers.
 const ROW_HEIGHTS: [f64; 3] = [52.0, 26.0, 22.0];
 
+const ROW_GAP_SHARE: f64 = 0.05;
+const ROW_GAP_MAX: f64 = 16.0;
+const ROOMY_PADDING: f64 = 20.0;
+const TIGHT_PADDING: f64 = 5.0;
+
 /// The steps of the motion, apart from the messages. Message `n` has step `2 * (n - 1)`.
 mod step {
     pub const CONTROLLER: usize = 1;
@@ -105,14 +110,14 @@ impl Plan {
         let provider = columns[4];
 
         let inner = body.below(body.y + TITLE_H).padded(0.0, PADDING);
-        let rows = inner.rows(&ROW_HEIGHTS, (inner.h * 0.05).min(16.0));
+        let rows = inner.rows(&ROW_HEIGHTS, (inner.h * ROW_GAP_SHARE).min(ROW_GAP_MAX));
         let rows_in = |column: Area, padding: f64| {
             let [service, node, route] =
                 [0, 1, 2].map(|row| Area { x: column.x, w: column.w, ..rows[row] }.inset(padding));
             Rows { service, node, route }
         };
 
-        let resources = rows_in(provider, if is_roomy { 20.0 } else { PADDING });
+        let resources = rows_in(provider, if is_roomy { ROOMY_PADDING } else { PADDING });
         let balancer = Area { h: resources.service.h * BALANCER_SHARE, ..resources.service };
         let route_table = resources.route.centered(resources.route.w, ROUTE_TABLE_H);
         Plan {
@@ -120,7 +125,7 @@ impl Plan {
             component,
             provider,
             objects: rows_in(api_server, PADDING),
-            controllers: rows_in(component, if is_roomy { PADDING } else { 5.0 }),
+            controllers: rows_in(component, if is_roomy { PADDING } else { TIGHT_PADDING }),
             balancer,
             machines: between(balancer, route_table),
             route_table,
@@ -175,11 +180,14 @@ fn draw_without_provider(scene: &mut Scene, board: &Board, area: Area) {
     const CONTENT_H: f64 = 170.0;
     const ICON: f64 = 60.0;
     const BUTTON_H: f64 = 36.0;
+    const BUTTON_FRAME_W: f64 = 28.0;
+    const BUTTON_GAP: f64 = 10.0;
+    const BUTTON_RADIUS: f64 = 8.0;
     const RADIUS: f64 = 24.0;
 
     let Some((item, _)) = parts(board).next() else { return };
-    let content = area.inset(20.0).centered(CONTENT_W, CONTENT_H);
-    let (button, rest) = content.split_bottom(BUTTON_H, 10.0);
+    let content = area.inset(ROOMY_PADDING).centered(CONTENT_W, CONTENT_H);
+    let (button, rest) = content.split_bottom(BUTTON_H, BUTTON_GAP);
 
     scene.object(item, area, RADIUS, &mut |painter, local| {
         painter.rounded(local, RADIUS, "provider-region");
@@ -189,8 +197,8 @@ fn draw_without_provider(scene: &mut Scene, board: &Board, area: Area) {
     });
 
     let label = t!("provider-new-cluster");
-    let button = button.centered(width_of(label, T14.bold()) + 28.0, button.h);
-    scene.painter().rounded(button, 8.0, "control solid");
+    let button = button.centered(width_of(label, T14.bold()) + BUTTON_FRAME_W, button.h);
+    scene.painter().rounded(button, BUTTON_RADIUS, "control solid");
     let center = button.center();
     scene.painter().label(center, button.w, label, T14.bold().centered().ink(Ink::OnAccent));
     scene.lead(button, label, LinkTarget::NewCluster);

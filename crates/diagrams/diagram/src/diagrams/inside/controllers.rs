@@ -29,6 +29,16 @@ const EVENT_RADIUS: f64 = 7.0;
 /// On a phone, the watch runs this far to the right of the component, in a margin of this width.
 const WATCH_OFFSET: f64 = 10.0;
 const WATCH_MARGIN: f64 = 14.0;
+/// The width that a stage's text leaves free.
+const TEXT_MARGINS: f64 = 8.0;
+/// How far a stage's name and note are from its middle, as shares of its height.
+const NAME_RISE_SHARE: f64 = 0.18;
+const NOTE_DROP_SHARE: f64 = 0.22;
+/// An object counts as level with Act within this share of its height.
+const LEVEL_SHARE: f64 = 0.4;
+/// The least distances of the write's wire from the watch's: below it, and beside it.
+const WATCH_CLEARANCE: f64 = 20.0;
+const WRITE_OFFSET: f64 = 4.0;
 
 /// The steps of the motion. The key travels in the steps between the stages.
 mod step {
@@ -145,15 +155,19 @@ fn divide(frame: &Frame<'_>) -> (Area, Area) {
     const NARROW_SHARE: f64 = 0.385;
     const WIDE_SHARE: f64 = 0.295;
     const MEDIUM_SHARE: f64 = 0.37;
+    /// The length of the wires between the two, in each of those panes.
+    const NARROW_GAP: f64 = 22.0;
+    const WIDE_GAP: f64 = 38.0;
+    const MEDIUM_GAP: f64 = 26.0;
 
     let body = frame.body;
     let (api_server, component) = if frame.is_narrow() {
         // The watch runs up the right edge.
-        Area { w: body.w - WATCH_MARGIN, ..body }.split_bottom(body.h * NARROW_SHARE, 22.0)
+        Area { w: body.w - WATCH_MARGIN, ..body }.split_bottom(body.h * NARROW_SHARE, NARROW_GAP)
     } else if body.is_wide() {
-        body.split_right(body.w * WIDE_SHARE, 38.0)
+        body.split_right(body.w * WIDE_SHARE, WIDE_GAP)
     } else {
-        body.split_right(body.w * MEDIUM_SHARE, 26.0)
+        body.split_right(body.w * MEDIUM_SHARE, MEDIUM_GAP)
     };
     (component, api_server)
 }
@@ -163,27 +177,49 @@ fn reveal(scene: &mut Scene, mode: Mode, step: usize, draw: impl FnOnce(&mut Sce
     if mode == Mode::Decided { scene.at_step(step, draw) } else { draw(scene) }
 }
 
+/// The horizontal distances in the loop.
+struct Spacing {
+    /// The space before the stages, for the track's turn.
+    indent: f64,
+    /// The gap between two stages, for the arrow.
+    gap: f64,
+    turn_x: f64,
+    /// The gap between the turn and what is inside the loop.
+    middle_gap: f64,
+}
+
+impl Spacing {
+    fn for_width(w: f64) -> Spacing {
+        const ROOMY_FROM_W: f64 = 380.0;
+
+        if w >= ROOMY_FROM_W {
+            Spacing { indent: w * 0.18, gap: w * 0.14, turn_x: 16.0, middle_gap: 28.0 }
+        } else {
+            Spacing { indent: 30.0, gap: 32.0, turn_x: 6.0, middle_gap: 16.0 }
+        }
+    }
+}
+
 impl Loop {
     fn within(area: Area) -> Loop {
-        const ROOMY_FROM_W: f64 = 380.0;
         const STAGE_H_SHARE: f64 = 0.2;
         const STAGE_H_MIN: f64 = 40.0;
         const STAGE_H_MAX: f64 = 64.0;
+        const ROW_GAP_SHARE: f64 = 0.06;
+        const ROW_GAP_MAX: f64 = 20.0;
 
-        let is_roomy = area.w >= ROOMY_FROM_W;
-        // The indent is for the track's turn, and the gap for the arrows between the stages.
-        let (indent, gap) = if is_roomy { (area.w * 0.18, area.w * 0.14) } else { (30.0, 32.0) };
+        let Spacing { indent, gap, turn_x, middle_gap } = Spacing::for_width(area.w);
         let stage_h = (area.h * STAGE_H_SHARE).clamp(STAGE_H_MIN, STAGE_H_MAX);
-        let spacing = (area.h * 0.06).min(20.0);
+        let row_gap = (area.h * ROW_GAP_SHARE).min(ROW_GAP_MAX);
 
         let (_, stages) = area.split_left(indent, 0.0);
-        let (top, rest) = stages.split_top(stage_h, spacing);
-        let (bottom, middle) = rest.split_bottom(stage_h, spacing);
+        let (top, rest) = stages.split_top(stage_h, row_gap);
+        let (bottom, middle) = rest.split_bottom(stage_h, row_gap);
         let (queue, watch) = top.split_left((top.w - gap) / 2.0, gap);
         let (compare, act) = bottom.split_left(queue.w, gap);
 
-        let turn_x = area.x + if is_roomy { 16.0 } else { 6.0 };
-        let middle_x = turn_x + if is_roomy { 28.0 } else { 16.0 };
+        let turn_x = area.x + turn_x;
+        let middle_x = turn_x + middle_gap;
         let middle = Area { x: middle_x, w: area.right() - middle_x, ..middle };
         Loop { watch, queue, compare, act, middle, turn_x }
     }
@@ -279,7 +315,7 @@ fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode
 
     let x = area.center_x();
     let y = area.center_y();
-    let width = area.w - 8.0;
+    let width = area.w - TEXT_MARGINS;
     let fonts: &[TextStyle] =
         if area.h >= LARGE_NAME_FROM_H { &[T18.bold(), T15.bold()] } else { &[T15.bold()] };
     let name_style = fitting_style(&item.label, width, fonts).centered().ink(name_color);
@@ -288,12 +324,12 @@ fn draw_stage(painter: &mut Painter, area: Area, item: &Item, stage: Stage, mode
     if word.is_empty() {
         return painter.label((x, y), width, &item.label, name_style);
     }
-    painter.label((x, y - area.h * 0.18), width, &item.label, name_style);
+    painter.label((x, y - area.h * NAME_RISE_SHARE), width, &item.label, name_style);
 
-    let size = fitting_style(word, width - 8.0, &[T13.bold(), T12]);
+    let size = fitting_style(word, width - TEXT_MARGINS, &[T13.bold(), T12]);
     let style = size.bold_if(note_color == Ink::OnLamp).centered().ink(note_color);
     let note = if width_of(word, style) > width && !shorter.is_empty() { shorter } else { word };
-    painter.name((x, y + area.h * 0.22), width, note, style);
+    painter.name((x, y + area.h * NOTE_DROP_SHARE), width, note, style);
 }
 
 fn draw_stopped(painter: &mut Painter, area: Area, frame: &Frame<'_>) {
@@ -334,13 +370,13 @@ impl Wires<'_> {
         let start = (edge, bottom);
         match self.ends.written {
             // An object that is nearly level with Act gets a straight arrow.
-            Some(object) if (object.center_y() - bottom).abs() < object.h * 0.4 => {
+            Some(object) if (object.center_y() - bottom).abs() < object.h * LEVEL_SHARE => {
                 self.draw_write(scene, &[start, (object.x, bottom)]);
             }
             // The write doesn't climb to where the watch runs.
-            Some(object) if object.center_y() > y + 20.0 => {
+            Some(object) if object.center_y() > y + WATCH_CLEARANCE => {
                 let end_y = object.center_y();
-                let bend_x = between - 4.0;
+                let bend_x = between - WRITE_OFFSET;
                 let points = [start, (bend_x, bottom), (bend_x, end_y), (object.x, end_y)];
                 self.draw_write(scene, &points);
             }

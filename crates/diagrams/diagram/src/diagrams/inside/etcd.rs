@@ -42,6 +42,14 @@ const APPEND_STEP: usize = 2;
 const STORED_STEP: usize = 4;
 const COMMIT_STEP: usize = 6;
 const WATCH_STEP: usize = 8;
+/// How far the outline of an etcd that is down lies outside it.
+const DOWN_OUTSET: f64 = 2.5;
+/// The width of the change's card, and of the API server's title, apart from their text.
+const CARD_FRAME_W: f64 = 10.0;
+const TITLE_FRAME_W: f64 = 10.0;
+
+const WRITE_LABEL_GAP: f64 = 9.0;
+const WRITE_LABEL_W: f64 = 62.0;
 
 /// How closely the parts are packed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -114,7 +122,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     // The members keep their data without a quorum, so only the outline shows that etcd is down.
     scene.painter().component_body(component, true);
     if !frame.is_running {
-        scene.painter().rounded(component.padded(-2.5, -2.5), COMPONENT_RADIUS + 2.0, "etcd-down");
+        scene.painter().rounded(
+            component.padded(-DOWN_OUTSET, -DOWN_OUTSET),
+            COMPONENT_RADIUS + 2.0,
+            "etcd-down",
+        );
     }
 
     let (panel, table) = divide(component.padded(padding, padding), is_narrow, parts.members.len());
@@ -137,9 +149,11 @@ pub fn layout(board: &Board, size: Size) -> Scene {
 
         let labels = Area { h: if is_narrow { BAR_ROW_H } else { bar.h }, ..bar };
         let (chip, title) = if is_narrow {
-            bar.below(labels.bottom() - 4.0).inset(4.0).split_right(NARROW_WRITER_W, 0.0)
+            bar.below(labels.bottom() - TIGHT_PADDING)
+                .inset(TIGHT_PADDING)
+                .split_right(NARROW_WRITER_W, 0.0)
         } else {
-            bar.inset(4.0).split_right(panel.w + 4.0, 0.0)
+            bar.inset(TIGHT_PADDING).split_right(panel.w + TIGHT_PADDING, 0.0)
         };
         let title_end = draw_api_server(&mut scene, api_server, bar, title);
         let free_from = if is_narrow { bar.x } else { title_end };
@@ -232,8 +246,8 @@ fn draw_write_panel(scene: &mut Scene, parts: &Parts<'_>, panel: Area) -> Option
     scene.painter().at_step(WRITE_STEP, |painter| draw_lines(painter, author, &lines));
 
     let caption = value.captions.first()?;
-    let size = fitting_style(caption, change.w - 10.0, &[T15.bold(), T13.bold()]);
-    let new_lines = wrap(caption, change.w - 10.0, size.centered().ink(Ink::OnLamp), 2);
+    let size = fitting_style(caption, change.w - CARD_FRAME_W, &[T15.bold(), T13.bold()]);
+    let new_lines = wrap(caption, change.w - CARD_FRAME_W, size.centered().ink(Ink::OnLamp), 2);
     let old_lines = wrap(&value.replaced, change.w, T13.centered().ink(Ink::OnSteelQuiet), 2);
     let arrow_h = if old_lines.is_empty() { 0.0 } else { ARROW_H };
 
@@ -259,8 +273,8 @@ fn draw_write_wire(scene: &mut Scene, x: f64, [start, edge, end]: [f64; 3]) {
         painter.line(&[(x, start), (x, edge)], "wire bold flush is-active");
         painter.line(&[(x, edge), (x, end)], "wire bold flush steel-active");
 
-        let at = (x + 9.0, (start + edge) / 2.0);
-        painter.label(at, 62.0, t!("drawing-etcd-write"), T12.bold().ink(Ink::Accent));
+        let at = (x + WRITE_LABEL_GAP, (start + edge) / 2.0);
+        painter.label(at, WRITE_LABEL_W, t!("drawing-etcd-write"), T12.bold().ink(Ink::Accent));
     });
 }
 
@@ -269,11 +283,20 @@ fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, bar: Area, title: Area) -
     let is_running = item.state.mark != StatusIcon::Off;
     let style = if is_running { T13.bold().ink(Ink::OnSteel) } else { T13.bold().ink(Ink::Failed) };
     let text = format!("{} {}", item.label, item.state.word);
-    let text = if width_of(&text, style) <= title.w - 10.0 { text.trim_end() } else { &item.label };
+    let text = if width_of(&text, style) <= title.w - TITLE_FRAME_W {
+        text.trim_end()
+    } else {
+        &item.label
+    };
 
     scene.object(item, bar, COMPONENT_RADIUS, &mut |painter, area| {
         painter.component_body(area, is_running);
-        painter.label((BAR_PADDING, title.center_y() - bar.y), title.w - 10.0, text, style);
+        painter.label(
+            (BAR_PADDING, title.center_y() - bar.y),
+            title.w - TITLE_FRAME_W,
+            text,
+            style,
+        );
     });
     bar.x + BAR_PADDING + width_of(text, style)
 }
@@ -282,6 +305,12 @@ fn draw_api_server(scene: &mut Scene, item: &Rc<Item>, bar: Area, title: Area) -
 fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area) {
     /// How far an event's figure reaches to each side of its arrow.
     const REACH: f64 = 9.0;
+    const HEAD: f64 = 8.0;
+    const EVENT_Y: f64 = 9.5;
+    const EVENT_RADIUS: f64 = 4.6;
+    /// The caption before the first arrow.
+    const CAPTION_GAP: f64 = 14.0;
+    const CAPTION_W: f64 = 100.0;
 
     // The shown revision comes first, so that its label gets space.
     let mut watches = parts.watches.clone();
@@ -297,7 +326,7 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
         };
         let x = grid.column(column).center_x();
 
-        let w = width_of(&item.label, style) + 8.0;
+        let w = width_of(&item.label, style) + PADDING;
         let label = Area { x: (x - w / 2.0).min(labels.right() - w), w, ..labels };
         let has_label = labels.contains(label) && taken.iter().all(|other| !other.overlaps(label));
         taken.extend(has_label.then_some(label));
@@ -305,8 +334,13 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
         let draw = |scene: &mut Scene| {
             let area = Area { x: x - REACH, y: labels.y - WATCH_H, w: 2.0 * REACH, h: WATCH_H };
             scene.object(item, area, 6.0, &mut |painter, _| {
-                painter.pointed(&[(REACH, 1.0), (REACH, WATCH_H)], 8.0, look.class());
-                painter.circle(REACH, 9.5, 4.6, format!("watch-event {}", look.class()));
+                painter.pointed(&[(REACH, 1.0), (REACH, WATCH_H)], HEAD, look.class());
+                painter.circle(
+                    REACH,
+                    EVENT_Y,
+                    EVENT_RADIUS,
+                    format!("watch-event {}", look.class()),
+                );
             });
             if has_label {
                 scene.painter().label(label.center(), w, &item.label, style);
@@ -316,8 +350,8 @@ fn draw_watches(scene: &mut Scene, parts: &Parts<'_>, grid: &Grid, labels: Area)
     }
 
     if let Some(first) = parts.watches.iter().map(|(_, column)| *column).min() {
-        let at = (grid.column(first).center_x() - 14.0, labels.y - WATCH_H / 2.0);
-        scene.painter().label(at, 100.0, t!("drawing-etcd-watches"), T12.quiet().right());
+        let at = (grid.column(first).center_x() - CAPTION_GAP, labels.y - WATCH_H / 2.0);
+        scene.painter().label(at, CAPTION_W, t!("drawing-etcd-watches"), T12.quiet().right());
     }
 }
 

@@ -18,7 +18,7 @@ use crate::board::Board;
 use crate::diagrams::area::children;
 use crate::scene::{Scene, Size};
 use crate::shapes::{COMPONENT_RADIUS, Control, Look};
-use crate::style::{Ink, T12, T13, T14, T15, T18};
+use crate::style::{Ink, T12, T13, T14, T15, T18, TextStyle};
 use crate::text::width_of;
 use columns::Column;
 
@@ -45,6 +45,53 @@ const TIGHT_SIDE_W: f64 = 118.0;
 const STEEL_SHARE: f64 = 0.44;
 const STACKED_STEEL_SHARE: f64 = 0.45;
 const TITLE_PADDING: f64 = 13.0;
+/// The height of the API server below the node, from the highest pane to the lowest, and its gaps.
+const TALL_API_H: f64 = 110.0;
+const API_H: f64 = 80.0;
+const LOW_API_H: f64 = 64.0;
+const TALL_API_GAP: f64 = 20.0;
+const API_GAP: f64 = 12.0;
+/// The least heights for the Plug button and for the node's name.
+const PLUG_FROM_H: f64 = 34.0;
+const NODE_NAME_FROM_H: f64 = 16.0;
+
+const SIDE_GAP: f64 = 6.0;
+const PROBE_ROW_GAP: f64 = 4.0;
+const PROBE_ARROW_W: f64 = 26.0;
+const PROBE_CAPTION_H: f64 = 18.0;
+const STOPPED_TITLE_H: f64 = 26.0;
+
+/// The sizes that depend on whether the pane is roomy.
+struct Metrics {
+    /// The width of the API server, and its distance from the node.
+    api_w: f64,
+    api_gap: f64,
+    padding: f64,
+    /// The space beside the columns of the steps.
+    columns_margin: f64,
+    title_y: f64,
+    title_h: f64,
+    title_style: TextStyle,
+}
+
+const ROOMY: Metrics = Metrics {
+    api_w: 164.0,
+    api_gap: 54.0,
+    padding: 8.0,
+    columns_margin: 20.0,
+    title_y: 19.0,
+    title_h: 30.0,
+    title_style: T18,
+};
+const TIGHT: Metrics = Metrics {
+    api_w: 108.0,
+    api_gap: 20.0,
+    padding: 5.0,
+    columns_margin: 5.0,
+    title_y: 14.0,
+    title_h: 23.0,
+    title_style: T14,
+};
 
 /// A kubelet's items, and how much space there is for them.
 struct Drawing<'a> {
@@ -123,10 +170,13 @@ impl<'a> Drawing<'a> {
         Some(Drawing { board, item, kubelet, first, second, probes, is_roomy })
     }
 
+    fn metrics(&self) -> Metrics {
+        if self.is_roomy { ROOMY } else { TIGHT }
+    }
+
     fn draw_in_a_row(&self, scene: &mut Scene, frame: &Frame<'_>) {
-        let (api_w, gap) = if self.is_roomy { (164.0, 54.0) } else { (108.0, 20.0) };
-        let (api, tray) = frame.body.split_left(api_w, gap);
-        let padding = if self.is_roomy { 8.0 } else { 5.0 };
+        let Metrics { api_w, api_gap, padding, columns_margin, .. } = self.metrics();
+        let (api, tray) = frame.body.split_left(api_w, api_gap);
         let bands = Bands::new(tray.padded(padding, padding), STEEL_SHARE);
 
         scene.painter().region(tray, Look::Normal);
@@ -134,14 +184,18 @@ impl<'a> Drawing<'a> {
 
         let has_side = self.probes.is_some() || self.second.is_some();
         let has_one_container = columns::arrange(self, bands.pods).len() <= columns::FIXED + 1;
-        let side_w = match (has_side && tray.w >= SIDE_FROM_W, self.is_roomy) {
-            (false, _) => 0.0,
-            (true, true) => ROOMY_SIDE_W,
-            (true, false) if has_one_container => SIDE_W,
-            (true, false) => TIGHT_SIDE_W,
+        let side_w = if !has_side || tray.w < SIDE_FROM_W {
+            0.0
+        } else if self.is_roomy {
+            ROOMY_SIDE_W
+        } else if has_one_container {
+            SIDE_W
+        } else {
+            TIGHT_SIDE_W
         };
-        let (side, main) = bands.pods.split_right(side_w, if side_w > 0.0 { 6.0 } else { 0.0 });
-        let columns = columns::arrange(self, main.inset(if self.is_roomy { 20.0 } else { 5.0 }));
+        let (side, main) =
+            bands.pods.split_right(side_w, if side_w > 0.0 { SIDE_GAP } else { 0.0 });
+        let columns = columns::arrange(self, main.inset(columns_margin));
 
         self.draw_component(scene, frame, bands.steel, main.w);
         self.draw_node_name(scene, &bands, &columns);
@@ -152,7 +206,7 @@ impl<'a> Drawing<'a> {
         let probed = self.draw_steps(scene, &bands, outline, &columns);
 
         if side_w > 0.0 {
-            let panel = Area { x: side.x, w: side.w, ..bands.steel }.padded(6.0, 6.0);
+            let panel = Area { x: side.x, w: side.w, ..bands.steel }.padded(SIDE_GAP, SIDE_GAP);
             probes::draw_panel(scene, self, panel);
 
             let second = pods::draw_second(scene, self, side, bands.captions);
@@ -168,18 +222,18 @@ impl<'a> Drawing<'a> {
     fn draw_stacked(&self, scene: &mut Scene, frame: &Frame<'_>) {
         let is_tall = frame.body.h >= PROBE_ROW_FROM_H;
         let (api_h, gap) = if is_tall {
-            (110.0, 20.0)
+            (TALL_API_H, TALL_API_GAP)
         } else if frame.body.h >= ASSIGNED_POD_FROM_H {
-            (80.0, 12.0)
+            (API_H, API_GAP)
         } else {
-            (64.0, 12.0)
+            (LOW_API_H, API_GAP)
         };
         let (api, tray) = frame.body.split_bottom(api_h, gap);
 
-        let mut inside = tray.padded(5.0, 5.0);
+        let mut inside = tray.padded(TIGHT.padding, TIGHT.padding);
         scene.painter().region(tray, Look::Normal);
         if is_tall && (self.probes.is_some() || self.second.is_some()) {
-            let (row, above) = inside.split_bottom(PROBE_ROW_H, 4.0);
+            let (row, above) = inside.split_bottom(PROBE_ROW_H, PROBE_ROW_GAP);
             self.draw_probe_row(scene, row);
             inside = above;
         } else if frame.body.h >= ASSIGNED_POD_FROM_H && self.second.is_none() {
@@ -187,7 +241,7 @@ impl<'a> Drawing<'a> {
         }
 
         let bands = Bands::new(inside, STACKED_STEEL_SHARE);
-        let columns = columns::arrange(self, bands.pods.inset(5.0));
+        let columns = columns::arrange(self, bands.pods.inset(TIGHT.columns_margin));
         frame.beam(scene, bands.steel);
         self.draw_component(scene, frame, bands.steel, bands.steel.w);
         self.draw_steps(scene, &bands, bands.pods, &columns);
@@ -196,15 +250,15 @@ impl<'a> Drawing<'a> {
 
     fn draw_probe_row(&self, scene: &mut Scene, row: Area) {
         let (panel, pod) = match self.second {
-            Some(_) => row.split_left(row.w * PROBES_SHARE, 26.0),
+            Some(_) => row.split_left(row.w * PROBES_SHARE, PROBE_ARROW_W),
             None => (row, row),
         };
         if self.probes.is_some() {
             scene.painter().component_body(panel, true);
-            probes::draw_panel(scene, self, panel.padded(4.0, 4.0));
+            probes::draw_panel(scene, self, panel.padded(PROBE_ROW_GAP, PROBE_ROW_GAP));
         }
 
-        let (captions, pod) = pod.split_bottom(18.0, 0.0);
+        let (captions, pod) = pod.split_bottom(PROBE_CAPTION_H, 0.0);
         if let Some(container) = pods::draw_second(scene, self, pod, captions)
             && self.probes.is_some()
         {
@@ -219,7 +273,7 @@ impl<'a> Drawing<'a> {
         scene.object(self.item, area, COMPONENT_RADIUS, &mut |painter, local| {
             painter.component_body(local, is_running);
 
-            let (y, size) = if self.is_roomy { (19.0, T18) } else { (14.0, T14) };
+            let Metrics { title_y: y, title_style: size, .. } = self.metrics();
             let (ink, quiet) = if is_running {
                 (Ink::OnSteel, Ink::OnSteelQuiet)
             } else {
@@ -235,7 +289,11 @@ impl<'a> Drawing<'a> {
         });
 
         if !is_running {
-            self.draw_stopped(scene, frame, area.below(area.y + 26.0).padded(TITLE_PADDING, 2.0));
+            self.draw_stopped(
+                scene,
+                frame,
+                area.below(area.y + STOPPED_TITLE_H).padded(TITLE_PADDING, 2.0),
+            );
         }
     }
 
@@ -247,7 +305,7 @@ impl<'a> Drawing<'a> {
             None => Control::Button { label: t!("inside-plug"), handle: frame.plug_handle() },
         };
         let (button, text) = area.split_right(plug.width(), 12.0);
-        if area.h >= 34.0 {
+        if area.h >= PLUG_FROM_H {
             scene.painter().control(button, &plug);
         }
         let style = if self.is_roomy { T15.quiet() } else { T12.quiet() };
@@ -259,7 +317,7 @@ impl<'a> Drawing<'a> {
         let area = bands.arrows;
         let right = columns.first().map_or(area.right(), |column| column.area.center_x());
         let at = (area.x + 2.0, area.center_y());
-        if area.h >= 16.0 {
+        if area.h >= NODE_NAME_FROM_H {
             let w = right - at.0 - 6.0;
             scene.painter().label_if_fits(at, w, &self.kubelet.node, T13.bold().quiet());
         }
@@ -275,7 +333,7 @@ impl<'a> Drawing<'a> {
         columns: &[Column<'_>],
     ) -> Option<Area> {
         if self.kubelet.is_running {
-            let title_h = if self.is_roomy { 30.0 } else { 23.0 };
+            let title_h = self.metrics().title_h;
             steps::draw(scene, self, bands.steel.below(bands.steel.y + title_h), columns);
         }
         pods::draw_first(scene, self, bands, outline, columns)

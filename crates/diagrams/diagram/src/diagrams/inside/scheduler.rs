@@ -34,6 +34,18 @@ const HEADER_H: f64 = 28.0;
 const CAPTION_Y: f64 = 39.0;
 /// The least size of the component at which its stages and filters have captions.
 const CAPTIONS_FROM: Size = Size { w: 680.0, h: 260.0 };
+/// The gap before the Bind stage, and the padding inside it.
+const BIND_GAP: f64 = 6.0;
+const BIND_PADDING: f64 = 5.0;
+/// The gaps at the ends of the arrow from the Pod to its node.
+const ARROW_START_GAP: f64 = 4.0;
+const ARROW_END_GAP: f64 = 3.0;
+
+const CAPTIONED_TITLE_Y: f64 = 17.0;
+const TITLE_Y: f64 = 14.0;
+const LANE_HEAD: f64 = 11.0;
+const REFUSAL_RADIUS: f64 = 14.0;
+const ROW_REFUSAL_RADIUS: f64 = 11.0;
 
 /// The steps in which a cycle plays.
 const STEP_POD: usize = 0;
@@ -43,6 +55,39 @@ const STEP_FILTER: usize = 2;
 const STEP_SCORE: usize = 5;
 const STEP_TOTAL: usize = 7;
 const STEP_BIND: usize = 8;
+
+/// The sizes that depend on whether the pane is roomy.
+struct Metrics {
+    /// The queue's width depends on nothing that changes, so that the slider stays in its place.
+    queue_w: f64,
+    /// The width of the wires from the queue to the nodes.
+    fan_w: f64,
+    /// The width of the Bind stage apart from the names in it, and its limits.
+    bind_frame_w: f64,
+    bind_w_min: f64,
+    bind_w_max: f64,
+    pill_h: f64,
+    node_h: f64,
+}
+
+const ROOMY: Metrics = Metrics {
+    queue_w: 148.0,
+    fan_w: 26.0,
+    bind_frame_w: 32.0,
+    bind_w_min: 112.0,
+    bind_w_max: 170.0,
+    pill_h: 32.0,
+    node_h: 42.0,
+};
+const TIGHT: Metrics = Metrics {
+    queue_w: 104.0,
+    fan_w: 16.0,
+    bind_frame_w: 20.0,
+    bind_w_min: 68.0,
+    bind_w_max: 104.0,
+    pill_h: 26.0,
+    node_h: 32.0,
+};
 
 /// A cycle's items, and how much space there is for them.
 struct Drawing<'a> {
@@ -108,13 +153,17 @@ impl<'a> Drawing<'a> {
         pods
     }
 
+    fn metrics(&self) -> Metrics {
+        if self.is_roomy { ROOMY } else { TIGHT }
+    }
+
     fn header_h(&self) -> f64 {
         if self.has_captions { CAPTIONED_HEADER_H } else { HEADER_H }
     }
 
     /// Draws a stage's title at the top left of its area. Returns the x where it ends.
     fn title(&self, painter: &mut Painter, area: Area, title: &str) -> f64 {
-        let y = if self.has_captions { 17.0 } else { 14.0 };
+        let y = if self.has_captions { CAPTIONED_TITLE_Y } else { TITLE_Y };
         let size = if self.is_roomy { T18 } else { T14 };
         let style = size.bold().ink(Ink::OnSteel);
         painter.label((area.x, area.y + y), area.w, title, style);
@@ -130,10 +179,9 @@ impl<'a> Drawing<'a> {
     }
 
     fn draw_in_a_row(&self, scene: &mut Scene, area: Area) {
-        // The queue's width depends on nothing that changes, so that the slider stays in its place.
-        let (queue_w, fan_w) = if self.is_roomy { (148.0, 26.0) } else { (104.0, 16.0) };
+        let Metrics { queue_w, fan_w, .. } = self.metrics();
         let (queue, rest) = area.split_left(queue_w, fan_w);
-        let (bind, mut stages) = rest.split_right(self.bind_w(), 6.0);
+        let (bind, mut stages) = rest.split_right(self.bind_w(), BIND_GAP);
 
         if self.cycle.outcome == Outcome::Requeued {
             stages.h -= RETURN_H;
@@ -154,10 +202,13 @@ impl<'a> Drawing<'a> {
 
     fn draw_stacked(&self, scene: &mut Scene, area: Area) {
         const TALL_FROM_H: f64 = 330.0;
+        /// The heights of the queue and of the Bind stage.
+        const TALL: (f64, f64) = (104.0, 50.0);
+        const LOW: (f64, f64) = (40.0, 28.0);
 
-        let (queue_h, bind_h) = if area.h >= TALL_FROM_H { (104.0, 50.0) } else { (40.0, 28.0) };
+        let (queue_h, bind_h) = if area.h >= TALL_FROM_H { TALL } else { LOW };
         let (queue, rest) = area.split_top(queue_h, 4.0);
-        let (bind, stages) = rest.split_bottom(bind_h, 6.0);
+        let (bind, stages) = rest.split_bottom(bind_h, BIND_GAP);
 
         queue::draw_row(scene, self, queue);
         lanes::draw(scene, self, stages, None);
@@ -166,12 +217,11 @@ impl<'a> Drawing<'a> {
 
     /// Returns the width of the Bind stage, which follows the names in it within limits.
     fn bind_w(&self) -> f64 {
-        let (padding, w_min, w_max) =
-            if self.is_roomy { (32.0, 112.0, 170.0) } else { (20.0, 68.0, 104.0) };
+        let Metrics { bind_frame_w, bind_w_min, bind_w_max, .. } = self.metrics();
         let pod = self.pod.map_or("", |pod| &pod.label);
         let names_w =
             width_of(pod, self.name_style()).max(width_of(&self.cycle.node, self.name_style()));
-        (names_w + padding).clamp(w_min, w_max)
+        (names_w + bind_frame_w).clamp(bind_w_min, bind_w_max)
     }
 
     /// Draws the Pod above its node. `winner` is where the chosen node's lane ends.
@@ -182,8 +232,8 @@ impl<'a> Drawing<'a> {
         const REFUSAL_TEXT_H: f64 = 52.0;
 
         let Some(item) = self.board.item(BIND) else { return };
-        let (pill_h, node_h) = if self.is_roomy { (32.0, 42.0) } else { (26.0, 32.0) };
-        let inside = well.below(well.y + self.header_h()).padded(5.0, 5.0);
+        let Metrics { pill_h, node_h, .. } = self.metrics();
+        let inside = well.below(well.y + self.header_h()).padded(BIND_PADDING, BIND_PADDING);
 
         // The node is level with its lane, unless that leaves no space for the arrow.
         let lowest = inside.bottom() - node_h / 2.0;
@@ -204,10 +254,10 @@ impl<'a> Drawing<'a> {
         let x = well.center_x();
         scene.painter().at_step(STEP_BIND, |painter| {
             if let Some((from, y)) = winner {
-                let bend = well.x - 3.0;
+                let bend = well.x - BIND_GAP / 2.0;
                 let way = [(from, y), (bend, y), (bend, node_y), (node.x, node_y)];
                 if (y - node_y).abs() < node_h / 2.0 - 5.0 {
-                    painter.pointed(&[(from, y), (node.x, y)], 11.0, "lane steel-active")
+                    painter.pointed(&[(from, y), (node.x, y)], LANE_HEAD, "lane steel-active")
                 } else {
                     painter.line(&way, "wire lane steel-active")
                 }
@@ -215,13 +265,13 @@ impl<'a> Drawing<'a> {
             self.draw_bound_pod(painter, pill);
         });
         scene.painter().at_step(STEP_BIND + 1, |painter| {
-            let way = [(x, pill.bottom() + 4.0), (x, node.y - 3.0)];
+            let way = [(x, pill.bottom() + ARROW_START_GAP), (x, node.y - ARROW_END_GAP)];
             match self.cycle.outcome {
                 Outcome::Bound => painter.steel_arrow(&way, Steel::Active),
                 Outcome::Requeued if self.cycle.node.is_empty() => {
                     let y = pill.bottom() + REFUSAL_DROP;
                     painter.line(&[way[0], (x, y)], "wire is-absent steel-idle");
-                    painter.badge((x, y), 14.0, Badge::Refused);
+                    painter.badge((x, y), REFUSAL_RADIUS, Badge::Refused);
 
                     let style = T12.bold().ink(Ink::SteelFailed);
                     let text = inside.below((y + 18.0).max(inside.bottom() - REFUSAL_TEXT_H));
@@ -252,13 +302,17 @@ impl<'a> Drawing<'a> {
             let pill = columns[0];
             let node = columns[1];
             let y = rest.center_y();
-            let way = [(pill.right() + 4.0, y), (node.x - 3.0, y)];
+            let way = [(pill.right() + ARROW_START_GAP, y), (node.x - ARROW_END_GAP, y)];
             painter.at_step(STEP_BIND, |painter| self.draw_bound_pod(painter, pill));
             painter.at_step(STEP_BIND + 1, |painter| {
                 match self.cycle.outcome {
                     Outcome::Bound => painter.steel_arrow(&way, Steel::Active),
                     Outcome::Requeued if self.cycle.node.is_empty() => {
-                        painter.badge((pill.right() + ARROW_W / 2.0, y), 11.0, Badge::Refused);
+                        painter.badge(
+                            (pill.right() + ARROW_W / 2.0, y),
+                            ROW_REFUSAL_RADIUS,
+                            Badge::Refused,
+                        );
                         let style = T12.bold().ink(Ink::SteelFailed);
                         let text = t!("scheduler-label-requeued");
                         return painter.label((node.x, y), node.w, text, style);

@@ -42,6 +42,15 @@ const STAGGERED_FROM_PITCH: f64 = 64.0;
 /// The height above the cells if the column names are in one line.
 const LEVEL_NAMES_H: f64 = 23.0;
 const CORNER_PADDING: f64 = 8.0;
+/// The distance between the middle of the column names and the cells.
+const NAMES_RISE: f64 = 11.0;
+/// How far the ports and the sign above them are from the middle of a cell.
+const PORTS_DROP: f64 = 9.0;
+const SIGN_RISE: f64 = 7.0;
+
+const NAME_OVERHANG: f64 = 10.0;
+const CLIENT_PADDING: f64 = 7.0;
+const CLIENT_TEXT_H: f64 = 38.0;
 
 /// How the columns are named.
 #[derive(Clone, Copy, PartialEq)]
@@ -156,7 +165,7 @@ impl Matrix {
         const DNS_W: f64 = 34.0;
         const LABEL_H: f64 = 14.0;
 
-        let y = self.cells.y - 11.0;
+        let y = self.cells.y - NAMES_RISE;
         let fits_large = |item: &&Rc<Item>| width_of(&item.label, T14.bold()) <= self.pitch_x - GAP;
         let size = if columns.iter().flatten().all(fits_large) { T14 } else { T12 };
 
@@ -187,7 +196,8 @@ impl Matrix {
                 }
                 _ => {
                     // The last name may reach into the gap after the matrix, but no further.
-                    let room = 2.0 * (self.cells.right() + 10.0 - at.0).min(self.pitch_x - GAP);
+                    let room =
+                        2.0 * (self.cells.right() + NAME_OVERHANG - at.0).min(self.pitch_x - GAP);
                     scene.painter().name(at, room, &item.label, style);
                 }
             }
@@ -211,7 +221,10 @@ impl Matrix {
             let card = Card { glyph: "k-client", name: &source.label, ..Card::default() };
             return scene.object(source, area, RADIUS, &mut |painter, area| {
                 painter.raised(area, RADIUS, look.unwrap_or_default());
-                painter.card_contents(area.inset(7.0).centered(area.w, 38.0), card);
+                painter.card_contents(
+                    area.inset(CLIENT_PADDING).centered(area.w, CLIENT_TEXT_H),
+                    card,
+                );
             });
         }
 
@@ -254,6 +267,12 @@ impl Matrix {
 fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
     const KNOB_FROM_W: f64 = 30.0;
     const SIGN_AND_KNOB_FROM_W: f64 = 44.0;
+    /// From this size, a cell has a larger knob.
+    const LARGE_FROM_W: f64 = 64.0;
+    const LARGE_FROM_H: f64 = 34.0;
+    const LARGE_KNOB_RADIUS: f64 = 12.0;
+    const KNOB_RADIUS: f64 = 10.0;
+    const PADDING_SHARE: f64 = 0.05;
 
     let is_open = connection.edges.iter().any(|edge| edge.live);
     let model = model!(connection, Connection);
@@ -275,15 +294,15 @@ fn draw_connection(painter: &mut Painter, connection: &Item, area: Area) {
     if area.w >= KNOB_FROM_W
         && let Some(handle) = connection.handles.first()
     {
-        let is_large = area.h >= 34.0 && area.w >= 64.0;
-        let radius = if is_large { 12.0 } else { 10.0 };
+        let is_large = area.h >= LARGE_FROM_H && area.w >= LARGE_FROM_W;
+        let radius = if is_large { LARGE_KNOB_RADIUS } else { KNOB_RADIUS };
         // The cell's color still tells whether the connection is allowed.
         if area.w < SIGN_AND_KNOB_FROM_W {
             return painter.knob(area.center(), radius, Some(handle));
         }
 
         let knob;
-        (knob, sign) = area.inset(area.w * 0.05).split_right(2.0 * radius, 0.0);
+        (knob, sign) = area.inset(area.w * PADDING_SHARE).split_right(2.0 * radius, 0.0);
         painter.knob(knob.center(), radius, Some(handle));
     }
     draw_sign(painter, sign, look, &ports);
@@ -304,8 +323,13 @@ fn draw_sign(painter: &mut Painter, area: Area, look: Look, ports: &str) {
     let (x, mut y) = area.center();
     if look == Look::Warning && area.h >= CAPTION_FROM_H {
         let caption = t!("network-policy-label-ports", ports);
-        if painter.label_if_fits((x, y + 9.0), area.w - 2.0, &caption, T12.quiet().centered()) {
-            y -= 7.0;
+        if painter.label_if_fits(
+            (x, y + PORTS_DROP),
+            area.w - 2.0,
+            &caption,
+            T12.quiet().centered(),
+        ) {
+            y -= SIGN_RISE;
         }
     }
 

@@ -28,6 +28,15 @@ const MATCHED_QUALITY_MIN: f64 = 0.6;
 /// From this height, a group has a larger caption. From this width, its wires get wider margins.
 const ROOMY_FROM_H: f64 = 200.0;
 const ROOMY_FROM_W: f64 = 300.0;
+/// The space above a group's Pods, and the height of the caption below them.
+const UNCAPTIONED_TOP: f64 = 4.0;
+const TOP: f64 = 10.0;
+const ROOMY_TOP: f64 = 14.0;
+const CAPTION_H: f64 = 22.0;
+const ROOMY_CAPTION_H: f64 = 30.0;
+
+const ROOMY_MARGIN: f64 = 12.0;
+const MARGIN: f64 = 8.0;
 
 /// Where the Pods that don't match are.
 #[derive(Clone, Copy, PartialEq)]
@@ -188,13 +197,14 @@ impl<'a> Candidate<'a> {
         has_gutters: bool,
         pill_h_max: Option<f64>,
     ) -> Group<'a> {
-        let is_roomy = area.h >= ROOMY_FROM_H;
-        let (top, caption_h) = match (self.has_caption, is_roomy) {
-            (false, _) => (4.0, 0.0),
-            (true, false) => (10.0, 22.0),
-            (true, true) => (14.0, 30.0),
+        let (top, caption_h) = if !self.has_caption {
+            (UNCAPTIONED_TOP, 0.0)
+        } else if area.h >= ROOMY_FROM_H {
+            (ROOMY_TOP, ROOMY_CAPTION_H)
+        } else {
+            (TOP, CAPTION_H)
         };
-        let side = if has_gutters && area.w >= ROOMY_FROM_W { 12.0 } else { 8.0 };
+        let side = if has_gutters && area.w >= ROOMY_FROM_W { ROOMY_MARGIN } else { MARGIN };
         let (caption, rest) = area.inset(side).split_bottom(caption_h, 2.0);
         let pods = rest.below(rest.y + top);
 
@@ -227,6 +237,16 @@ impl<'a> Candidate<'a> {
         /// The points for a status and a knob. In a Service, those matter more than a chip.
         const STATUS: f64 = 10.0;
         const ENDPOINT_STATUS: f64 = 36.0;
+        /// The points for each style of chips, and for each chip below a Pod.
+        const CHIPS_BELOW: f64 = 34.0;
+        const PER_CHIP: f64 = 5.0;
+        const SMALL_CHIPS_BELOW: f64 = 28.0;
+        const PER_SMALL_CHIP: f64 = 4.0;
+        const CHIP_BESIDE: f64 = 35.0;
+        const SMALL_CHIP_BESIDE: f64 = 30.0;
+        /// The limits of the factor for a pill that is too narrow for its name.
+        const CUT_FACTOR_MIN: f64 = 0.05;
+        const CUT_FACTOR_MAX: f64 = 0.86;
         /// A name that needs a wider pill than this may be shortened at no cost.
         const NAMED_W_MAX: f64 = 200.0;
 
@@ -249,10 +269,10 @@ impl<'a> Candidate<'a> {
 
         let details = match chips.style {
             ChipStyle::None => 0.0,
-            ChipStyle::Below(count) => 34.0 + 5.0 * count as f64,
-            ChipStyle::SmallBelow(count) => 28.0 + 4.0 * count as f64,
-            ChipStyle::Beside => 35.0,
-            ChipStyle::SmallBeside => 30.0,
+            ChipStyle::Below(count) => CHIPS_BELOW + PER_CHIP * count as f64,
+            ChipStyle::SmallBelow(count) => SMALL_CHIPS_BELOW + PER_SMALL_CHIP * count as f64,
+            ChipStyle::Beside => CHIP_BESIDE,
+            ChipStyle::SmallBeside => SMALL_CHIP_BESIDE,
         };
         // A chip is never larger than its Pod.
         if pill.h + 2.0 < chips.style.chip_h() {
@@ -264,12 +284,18 @@ impl<'a> Candidate<'a> {
         let chips_w = if chips.below_h() > 0.0 { chips.width } else { 0.0 };
         let needed_w = widths.fold(0.0, f64::max).min(NAMED_W_MAX).max(chips_w);
         // Even one lost letter costs about as much as the chips.
-        let whole = if pill.w >= needed_w { 1.0 } else { (pill.w / needed_w).clamp(0.05, 0.86) };
+        let whole = if pill.w >= needed_w {
+            1.0
+        } else {
+            (pill.w / needed_w).clamp(CUT_FACTOR_MIN, CUT_FACTOR_MAX)
+        };
 
-        let status = match (pill.h >= STATUS_PILL_H, self.wants_gutters) {
-            (false, _) => 0.0,
-            (true, false) => STATUS,
-            (true, true) => ENDPOINT_STATUS,
+        let status = if pill.h < STATUS_PILL_H {
+            0.0
+        } else if self.wants_gutters {
+            ENDPOINT_STATUS
+        } else {
+            STATUS
         };
         let wires = if has_gutters { WIRES } else { 0.0 };
         (NAMED + PER_PILL_H * pill.h + status + details + wires) * whole.powi(4)

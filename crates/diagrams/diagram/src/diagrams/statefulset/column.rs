@@ -38,6 +38,20 @@ const HOSTNAME_H: f64 = 64.0;
 const LARGE_HEADING_H: f64 = 40.0;
 const HEADING_H: f64 = 36.0;
 const HEADING_ICON_W: f64 = 38.0;
+/// From these heights, a PVC and a PV have a larger name, and a narrow PVC has a caption.
+const LARGE_CLAIM_FROM_H: f64 = 56.0;
+const LARGE_VOLUME_FROM_H: f64 = 64.0;
+const CAPTION_FROM_H: f64 = 34.0;
+
+const ROOMY_PADDING: f64 = 10.0;
+const PADDING: f64 = 5.0;
+const WIDE_POD_H_MAX: f64 = 64.0;
+const POD_H_MAX: f64 = 46.0;
+const PLACEHOLDER_FRAME_W: f64 = 16.0;
+const HOSTNAME_TEXT_H: f64 = 44.0;
+const GAP: f64 = 6.0;
+const WIDE_CLAIM_PADDING: f64 = 12.0;
+const VOLUME_PADDING: f64 = 4.0;
 
 /// What a column shows below its Pod.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -75,8 +89,9 @@ impl Column<'_> {
         // A widened column keeps the sizes of its neighbors.
         let usual_w =
             area.w / if is_replaced && self.shows_replaced { REPLACED_WEIGHT } else { 1.0 };
-        let padding = if usual_w >= ROOMY_FROM && area.h >= ROOMY_FROM { 10.0 } else { 5.0 };
-        let pod_h_max = if usual_w >= WIDE_FROM_W { 64.0 } else { 46.0 };
+        let padding =
+            if usual_w >= ROOMY_FROM && area.h >= ROOMY_FROM { ROOMY_PADDING } else { PADDING };
+        let pod_h_max = if usual_w >= WIDE_FROM_W { WIDE_POD_H_MAX } else { POD_H_MAX };
         // In the narrowest columns, a Pod's status needs nearly the whole width.
         let side_padding = if usual_w >= NARROW_BELOW_W { padding } else { 2.0 };
         let rows = self.rows(area.padded(side_padding, padding), pod_h_max);
@@ -109,6 +124,9 @@ impl Column<'_> {
         const WIRES_H_MIN: f64 = 12.0;
         const CLAIM_H_MIN: f64 = 24.0;
         const VOLUME_H_MAX: f64 = 120.0;
+        /// How the wires' height is divided between the one to the PVC and the one to the PV.
+        const CLAIM_WIRE_SHARE: f64 = 0.6;
+        const VOLUME_WIRE_SHARE: f64 = 0.4;
 
         let pod_h = (inner.h * POD_SHARE).clamp(STATUS_PILL_H, pod_h_max);
         let claim_h = (inner.h * CLAIM_SHARE).clamp(CLAIM_H_MIN, pod_h_max);
@@ -116,8 +134,8 @@ impl Column<'_> {
             (inner.h * VOLUME_SHARE).min(inner.h - pod_h - claim_h - WIRES_H_MIN).min(VOLUME_H_MAX);
         let wires_h = inner.h - pod_h - claim_h - volume_h;
 
-        let (pod, rest) = inner.split_top(pod_h, wires_h * 0.6);
-        let (claims, volumes) = rest.split_top(claim_h, wires_h * 0.4);
+        let (pod, rest) = inner.split_top(pod_h, wires_h * CLAIM_WIRE_SHARE);
+        let (claims, volumes) = rest.split_top(claim_h, wires_h * VOLUME_WIRE_SHARE);
         Rows { pod, claims, volumes }
     }
 
@@ -165,7 +183,8 @@ impl Column<'_> {
             None if ordinal.is_desired => self.waiting_captions(),
             None => vec![t!("statefulset-label-removed", name = self.pod_name())],
         };
-        let caption = captions.into_iter().find(|text| width_of(text, T13) <= pill.w - 16.0);
+        let caption =
+            captions.into_iter().find(|text| width_of(text, T13) <= pill.w - PLACEHOLDER_FRAME_W);
         scene.painter().placeholder(pill, &caption.unwrap_or_else(|| self.pod_name()));
     }
 
@@ -227,7 +246,7 @@ impl Column<'_> {
         let look = if self.ordinal.pod.is_some() { Look::Normal } else { Look::Absent };
         painter.inner_box(area, look);
         painter.shows_of(area, &self.set.key, "spec.serviceName");
-        let text = area.inset(6.0).centered(area.w, 44.0);
+        let text = area.inset(GAP).centered(area.w, HOSTNAME_TEXT_H);
         painter.stacked_heading(text, Heading { glyph: "", caption, name: &name });
     }
 
@@ -250,7 +269,7 @@ impl Column<'_> {
                 widths.fold(CLAIM_W_MAX, f64::max) * templates as f64
             }
         };
-        let claims = rows.claims.centered(all_w, rows.claims.h).columns(&vec![1.0; templates], 6.0);
+        let claims = rows.claims.centered(all_w, rows.claims.h).columns(&vec![1.0; templates], GAP);
 
         for (position, area) in claims.iter().enumerate() {
             let Some(claim) = self.ordinal.claims.get(position) else {
@@ -276,7 +295,7 @@ impl Column<'_> {
             self.draw_claim(scene, claim, *area);
 
             if position + 1 == templates {
-                let (_, beside) = rows.volumes.split_left(volume.right() - rows.volumes.x, 6.0);
+                let (_, beside) = rows.volumes.split_left(volume.right() - rows.volumes.x, GAP);
                 self.draw_kept(scene, beside);
             }
         }
@@ -312,8 +331,8 @@ impl Column<'_> {
             painter.panel(area, look);
             painter.shows_of(area, &self.set.key, "spec.volumeClaimTemplates");
 
-            let text = area.inset(if area.w >= WIDE_FROM_W { 12.0 } else { 5.0 });
-            let heading_h = if area.h >= 56.0 { LARGE_HEADING_H } else { HEADING_H };
+            let text = area.inset(if area.w >= WIDE_FROM_W { WIDE_CLAIM_PADDING } else { PADDING });
+            let heading_h = if area.h >= LARGE_CLAIM_FROM_H { LARGE_HEADING_H } else { HEADING_H };
             let text = text.padded(0.0, 1.0).centered(text.w, heading_h);
             let caption = if is_retained {
                 t!("statefulset-label-retained")
@@ -327,7 +346,7 @@ impl Column<'_> {
             if heading.width(0.0) + 4.0 <= text.w {
                 painter.heading(text, heading);
             } else {
-                let caption = if text.h >= 34.0 { caption } else { "" };
+                let caption = if text.h >= CAPTION_FROM_H { caption } else { "" };
                 painter.stacked_heading(text, Heading { glyph: "", caption, ..heading });
             }
         });
@@ -344,12 +363,12 @@ impl Column<'_> {
 
             let look = Look::of_problem(claim.state.mark);
             let style = T12.bold().ink(look.ink());
-            return painter.paragraph(side.inset(4.0), &claim.state.word, style);
+            return painter.paragraph(side.inset(VOLUME_PADDING), &claim.state.word, style);
         };
 
         scene.painter().wire(&wire, self.storage_look());
         scene.object(volume, area, PANEL_RADIUS, &mut |painter, area| {
-            let side = painter.cylinder(area, self.storage_look()).inset(4.0);
+            let side = painter.cylinder(area, self.storage_look()).inset(VOLUME_PADDING);
             let caption = if side.h < HEADING_H {
                 ""
             } else if width_of("PersistentVolume", T12) <= side.w {
@@ -357,8 +376,10 @@ impl Column<'_> {
             } else {
                 "PV"
             };
-            let text =
-                side.centered(side.w, if side.h >= 64.0 { LARGE_HEADING_H } else { HEADING_H });
+            let text = side.centered(
+                side.w,
+                if side.h >= LARGE_VOLUME_FROM_H { LARGE_HEADING_H } else { HEADING_H },
+            );
             painter.stacked_heading(text, Heading { glyph: "", caption, name: &volume.label });
         });
     }

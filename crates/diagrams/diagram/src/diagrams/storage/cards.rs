@@ -43,6 +43,23 @@ const BASE_H_MAX: f64 = 50.0;
 /// The share of the height that the disk on another node takes.
 const LEFT_BEHIND_SHARE: f64 = 0.38;
 const FILE_ICON_FROM_W: f64 = 110.0;
+/// The space beside the text of a claim or a volume.
+const MARGIN: f64 = 4.0;
+/// The gap between the Retain switch and its label, and that label's height above it.
+const RETAIN_GAP: f64 = 8.0;
+const RETAIN_LABEL_H: f64 = 16.0;
+/// The space around the parts of a disk that is lost or left behind.
+const DISK_GAP: f64 = 6.0;
+/// From this size, a disk has more space around its files.
+const ROOMY_DISK_W: f64 = 150.0;
+const ROOMY_DISK_H: f64 = 170.0;
+const ROOMY_DISK_PADDING: f64 = 13.0;
+
+const VOLUME_KNOB_Y: f64 = 17.0;
+const FILE_PADDING: f64 = 7.0;
+const FILE_ICON_W: f64 = 18.0;
+const NOTE_PADDING_SHARE: f64 = 0.08;
+const NOTE_PADDING_MAX: f64 = 14.0;
 
 /// The contents of a claim or a volume, from top to bottom.
 struct Contents<'a> {
@@ -180,7 +197,7 @@ pub fn draw_claim(
         let knob = (local.right() - KNOB_INSET, KNOB_INSET);
         painter.knob(knob, KNOB_RADIUS - 1.0, claim.delete_handle().as_ref());
 
-        let control = contents.draw(painter, local.padded(4.0, PADDING));
+        let control = contents.draw(painter, local.padded(MARGIN, PADDING));
         if exists {
             let size = Control::stepper(claim, HandleKind::Size, chain.size.clone());
             let stepper = control.centered(size.width(), CONTROL_H);
@@ -229,7 +246,7 @@ pub fn draw_volume(
     };
     let retain =
         Control::Switch { is_on: chain.is_retained, handle: volume.handle(HandleKind::Retain) };
-    let label_w = width_of("Retain", T13.bold()) + 8.0;
+    let label_w = width_of("Retain", T13.bold()) + RETAIN_GAP;
     let is_inline = label_w + retain.width() + PADDING <= area.w;
 
     let name = volume.label.as_str();
@@ -246,13 +263,13 @@ pub fn draw_volume(
         },
         details: known([volume.state.word.clone(), size, node]),
         look: if is_kept { Look::Warning } else { Look::of_problem(volume.state.mark) },
-        control_h: CONTROL_H + if is_inline { 0.0 } else { 16.0 },
+        control_h: CONTROL_H + if is_inline { 0.0 } else { RETAIN_LABEL_H },
         has_choices: chain.claim.is_none() && board.choices.len() > 1,
     };
 
     scene.object(volume, area, PANEL_RADIUS, &mut |painter, local| {
         let side = painter.cylinder(local, contents.look);
-        let control = contents.draw(painter, Area { h: side.h - 3.0, ..side.inset(4.0) });
+        let control = contents.draw(painter, Area { h: side.h - 3.0, ..side.inset(MARGIN) });
 
         let row =
             control.centered(retain.width() + if is_inline { label_w } else { 0.0 }, control.h);
@@ -268,7 +285,11 @@ pub fn draw_volume(
 
         // Deleting a volume that is bound would only leave it Terminating.
         let delete = if claim.is_none() { volume.delete_handle() } else { None };
-        painter.knob((local.right() - KNOB_INSET, 17.0), KNOB_RADIUS - 1.0, delete.as_ref());
+        painter.knob(
+            (local.right() - KNOB_INSET, VOLUME_KNOB_Y),
+            KNOB_RADIUS - 1.0,
+            delete.as_ref(),
+        );
     });
     if chain.claim.is_none() {
         scene.offer_choices(board, volume, name);
@@ -279,7 +300,7 @@ pub fn draw_volume(
 pub fn draw_reclaimed_volume(scene: &mut Scene, volume: &Rc<Item>, area: Area) {
     let name = volume.label.as_str();
     scene.object(volume, area, PANEL_RADIUS, &mut |painter, local| {
-        let side = painter.cylinder(local, Look::Lost).inset(4.0);
+        let side = painter.cylinder(local, Look::Lost).inset(MARGIN);
         let (status, heading) =
             side.centered(side.w, HEADING_H_NAME + LOSS_H).split_bottom(LOSS_H, 0.0);
 
@@ -295,7 +316,8 @@ pub fn draw_lost_disk(painter: &mut Painter, area: Area) {
     const ICON: f64 = 34.0;
     painter.region(area, Look::Lost);
 
-    let (icon, text) = area.inset(6.0).centered(area.w, ICON + 6.0 + LOSS_H).split_top(ICON, 6.0);
+    let (icon, text) =
+        area.inset(DISK_GAP).centered(area.w, ICON + DISK_GAP + LOSS_H).split_top(ICON, DISK_GAP);
     painter.mark(StatusIcon::Failed, icon.center_x() - ICON / 2.0, icon.y, ICON);
     draw_loss(painter, text, t!("storage-label-files-lost"));
 }
@@ -312,7 +334,7 @@ fn draw_note(painter: &mut Painter, area: Area, title: &str, detail: &str, look:
     const PITCH: f64 = 17.0;
     const TITLE_H: f64 = 24.0;
 
-    let area = area.inset((area.w * 0.08).min(14.0));
+    let area = area.inset((area.w * NOTE_PADDING_SHARE).min(NOTE_PADDING_MAX));
     let lines = crate::text::lines(detail, area.w, T12, usize::MAX);
     let is_whole = !detail.is_empty() && lines.iter().all(|line| !line.contains('…'));
     let detail_h = lines.len() as f64 * PITCH;
@@ -362,8 +384,8 @@ pub fn draw_disk(
         let (base, above) = local.split_bottom(base_h, 0.0);
         draw_disk_base(painter, base, base_h, &disk.label);
 
-        let padding_x = if local.w < 150.0 { 6.0 } else { 13.0 };
-        let padding_y = if local.h < 170.0 { 7.0 } else { 13.0 };
+        let padding_x = if local.w < ROOMY_DISK_W { 6.0 } else { ROOMY_DISK_PADDING };
+        let padding_y = if local.h < ROOMY_DISK_H { 7.0 } else { ROOMY_DISK_PADDING };
         let space = above.padded(padding_x, padding_y);
         match chain.files.as_deref() {
             None => painter.paragraph(space, t!("storage-label-files-unknown"), T12.quiet()),
@@ -398,10 +420,10 @@ fn draw_disk_base(painter: &mut Painter, base: Area, base_h: f64, name: &str) {
 /// Draws another node's disk with the files that stayed there, and returns the area above it.
 fn draw_left_behind(painter: &mut Painter, left: &LeftBehind, area: Area) -> Area {
     // The volume's arrow ends halfway down, and must reach the Pod's disk.
-    let (disk, above) = area.split_bottom(area.h * LEFT_BEHIND_SHARE, 6.0);
+    let (disk, above) = area.split_bottom(area.h * LEFT_BEHIND_SHARE, DISK_GAP);
     painter.region(disk, Look::Failed);
 
-    let (title, space) = disk.padded(6.0, 4.0).split_top(LINE_H, 0.0);
+    let (title, space) = disk.padded(DISK_GAP, 4.0).split_top(LINE_H, 0.0);
     let text = t!("storage-label-left-on", node = left.node);
     let style =
         fitting_style(&text, title.w, &[T14.bold(), T12.bold()]).centered().ink(Ink::Failed);
@@ -443,10 +465,10 @@ fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usiz
             painter.rounded(row, INNER_RADIUS, "shape-panel")
         }
 
-        let mut text = row.inset(7.0);
+        let mut text = row.inset(FILE_PADDING);
         if text.w >= FILE_ICON_FROM_W {
-            painter.icon((text.x + 9.0, row.center_y()), 17.0, "k-file");
-            (_, text) = text.split_left(18.0, 6.0);
+            painter.icon((text.x + FILE_ICON_W / 2.0, row.center_y()), 17.0, "k-file");
+            (_, text) = text.split_left(FILE_ICON_W, FILE_GAP);
         }
         let style = fitting_style(&file.name, text.w, &[T14.mono().bold(), T12.mono().bold()]);
         painter.name((text.x, row.center_y()), text.w, &file.name, style);

@@ -34,6 +34,24 @@ const DISK_MIN: f64 = 22.0;
 const DISK_MAX: f64 = 52.0;
 /// The distance between the API server and the trunk of the watchers' wires.
 const TRUNK_GAP: f64 = 12.0;
+/// The width that a centered text leaves free.
+const TEXT_MARGINS: f64 = 8.0;
+/// The distances of an object's name and verb from the middle of its card.
+const NAME_RISE: f64 = 8.0;
+const VERB_DROP: f64 = 8.5;
+/// The width of the disk, and the height of its lid, as shares of its height.
+const DISK_ASPECT: f64 = 0.92;
+const LID_SHARE: f64 = 0.15;
+/// The height that a watcher needs above the least for all of them to be listed.
+const WATCHER_SPARE_H: f64 = 5.0;
+/// The lamp of a watcher that was sent an event, and the start of its name.
+const LAMP_X: f64 = 14.0;
+const LAMP_RADIUS: f64 = 4.5;
+const WATCHER_NAME_X: f64 = 26.0;
+
+const KEY_H_MIN: f64 = 16.0;
+const TWO_LINES_WEIGHT: f64 = 1.5;
+const WATCHER_PADDING: f64 = 8.0;
 
 /// Draws the user, with the knob that sends a request as another.
 pub fn draw_sender(scene: &mut Scene, sender: &Rc<Item>, area: Area) {
@@ -97,12 +115,12 @@ pub(super) fn draw_object(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
             painter.panel(area, Look::Active);
 
             let (x, y) = area.center();
-            let w = area.w - 8.0;
+            let w = area.w - TEXT_MARGINS;
             let style = fitting_style(&object.label, w, &[T14.bold(), T12.bold()]);
-            painter.name((x, y - 8.0), w, &object.label, style.centered());
+            painter.name((x, y - NAME_RISE), w, &object.label, style.centered());
 
             let verb = action.split(' ').next().unwrap_or_default();
-            painter.first_label((x, y + 8.5), w, &[action, verb], T12.quiet().centered());
+            painter.first_label((x, y + VERB_DROP), w, &[action, verb], T12.quiet().centered());
         });
     });
 }
@@ -119,7 +137,7 @@ fn draw_tag(scene: &mut Scene, request: Sent<'_>, area: Area) {
 
     scene.object(request.item, area, TAG_RADIUS, &mut |painter, area| {
         painter.rounded(area, TAG_RADIUS, fill);
-        let size = fitting_style(status, area.w - 8.0, &[T14.bold(), T12.bold()]);
+        let size = fitting_style(status, area.w - TEXT_MARGINS, &[T14.bold(), T12.bold()]);
         let style = size.centered().ink(Ink::OnFill);
         painter.label(area.center(), area.w, status, style);
     });
@@ -161,7 +179,7 @@ pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
             let (title, rest) = area
                 .split_left(if area.w < WIDE_STORE_FROM_W { area.w } else { STORE_TITLE_W }, 0.0);
             painter.label(title.center(), title.w, "etcd", T14.bold().centered().ink(color));
-            let lines = note_lines(rest.w - 8.0, usize::MAX);
+            let lines = note_lines(rest.w - TEXT_MARGINS, usize::MAX);
             if rest.w > 0.0 && lines.len() <= 2 {
                 painter.at_step(STORE_STEP, |painter| draw_lines(painter, rest, &lines));
             }
@@ -171,18 +189,18 @@ pub(super) fn draw_store(scene: &mut Scene, parts: &Parts<'_>, area: Area) {
         let (title, rest) = area.padded(5.0, 6.0).split_top(STORE_TITLE_H, 0.0);
         painter.label(title.center(), title.w, "etcd", T18.bold().centered().ink(color));
         let lines = note_lines(rest.w, 4);
-        let (key, middle) = rest.split_bottom(height_of(&lines).max(16.0) + 4.0, 0.0);
+        let (key, middle) = rest.split_bottom(height_of(&lines).max(KEY_H_MIN) + 4.0, 0.0);
         painter.at_step(STORE_STEP, |painter| draw_lines(painter, key, &lines));
 
         let size = (middle.h - 10.0).min(DISK_MAX);
         if size >= DISK_MIN {
-            draw_disk(painter, middle.centered(size * 0.92, size), has_quorum);
+            draw_disk(painter, middle.centered(size * DISK_ASPECT, size), has_quorum);
         }
     });
 }
 
 fn draw_disk(painter: &mut Painter, area: Area, is_on_steel: bool) {
-    let lid = area.h * 0.15;
+    let lid = area.h * LID_SHARE;
     let [left, right] = [area.x, area.right()].map(n);
     let [top, low] = [area.y + lid, area.bottom() - lid].map(n);
     let arc = format!("A{} {} 0 0 0", n(area.w / 2.0), n(lid));
@@ -195,7 +213,7 @@ fn draw_disk(painter: &mut Painter, area: Area, is_on_steel: bool) {
 
 /// Returns the height that shows every watcher.
 pub(super) fn watchers_h(parts: &Parts<'_>) -> f64 {
-    WATCHERS_TITLE_H + parts.watchers.len() as f64 * (WATCHER_H_MIN + 5.0 + WATCHER_GAP)
+    WATCHERS_TITLE_H + parts.watchers.len() as f64 * (WATCHER_H_MIN + WATCHER_SPARE_H + WATCHER_GAP)
 }
 
 /// Draws the watchers in a column, with a wire from `source` to each that was sent an event.
@@ -205,7 +223,7 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
     scene.painter().label(at, title.w, t!("drawing-apiserver-watchers"), T12.bold().quiet());
 
     // A watcher without an event has a second line.
-    let weight = |count: u32| if count == 0 { 1.5 } else { 1.0 };
+    let weight = |count: u32| if count == 0 { TWO_LINES_WEIGHT } else { 1.0 };
     let capacity = count_fitting(list.h, WATCHER_H_MIN, WATCHER_GAP).max(1);
     let mut watchers = parts.watchers.as_slice();
     if watchers_h(parts) > area.h + WATCHER_GAP + 1.0 {
@@ -233,7 +251,12 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
         }
         if let Some(row) = rows.get(watchers.len()) {
             let more = t!("drawing-apiserver-more", count = hidden);
-            scene.painter().label((row.x + 8.0, row.center_y()), row.w - 8.0, &more, T12.quiet());
+            scene.painter().label(
+                (row.x + WATCHER_PADDING, row.center_y()),
+                row.w - WATCHER_PADDING,
+                &more,
+                T12.quiet(),
+            );
         }
     });
 }
@@ -241,7 +264,7 @@ pub(super) fn draw_watchers(scene: &mut Scene, parts: &Parts<'_>, area: Area, so
 fn draw_watcher(painter: &mut Painter, item: &Item, count: u32, area: Area) {
     if count == 0 {
         painter.rounded(area, RADIUS, "shape-panel is-absent");
-        let text = area.inset(8.0);
+        let text = area.inset(WATCHER_PADDING);
         let lines = [
             wrap(&item.label, text.w, T12.bold().quiet(), 1),
             wrap(&item.state.word, text.w, T12.quiet(), 1),
@@ -250,10 +273,10 @@ fn draw_watcher(painter: &mut Painter, item: &Item, count: u32, area: Area) {
     }
 
     painter.rounded(area, RADIUS, "machine");
-    painter.circle(14.0, area.center_y(), 4.5, "steel-line steel-active");
+    painter.circle(LAMP_X, area.center_y(), LAMP_RADIUS, "steel-line steel-active");
     let name = if count > 1 { format!("{count} × {}", item.label) } else { item.label.clone() };
     let size = fitting_style(&name, area.w - 30.0, &[T13.bold(), T12.bold()]);
-    painter.label((26.0, area.center_y()), area.w - 28.0, &name, size.ink(Ink::OnSteel));
+    painter.label((WATCHER_NAME_X, area.center_y()), area.w - 28.0, &name, size.ink(Ink::OnSteel));
 }
 
 /// Draws the number of components that were sent an event, with a wire from `source_y` above.

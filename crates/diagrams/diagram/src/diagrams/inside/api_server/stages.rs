@@ -40,6 +40,31 @@ const CAPTION_H: f64 = 18.0;
 /// The size from which a stage's title has larger text, and two lines.
 const LARGE_TITLE_FROM_W: f64 = 112.0;
 const TWO_LINES_FROM_H: f64 = 30.0;
+/// The gap between a badge and its finding, as a share of the component's height.
+const CARD_GAP_SHARE: f64 = 0.04;
+/// On a phone: the padding, the gap between stages, and the place and size of their badges.
+const STACKED_PADDING: f64 = 6.0;
+const ROW_GAP: f64 = 3.0;
+const STACKED_BADGE_X: f64 = 16.0;
+const STACKED_RADIUS_MAX: f64 = 14.0;
+const STACKED_H_PER_RADIUS: f64 = 18.0;
+/// The gap between a wall and its badge.
+const GATE_CLEARANCE: f64 = 5.0;
+/// The relative size of the cross of a request that failed between two stages.
+const BETWEEN_SCALE: f64 = 0.75;
+/// The distance of the last rejection's line from the bottom of the band.
+const REJECTION_LINE_INSET: f64 = 15.0;
+/// The height of the text and the button of an idle API server.
+const IDLE_H: f64 = 100.0;
+
+const MARGIN: f64 = 4.0;
+const COLUMN_GAP: f64 = 5.0;
+const WALL_H_MIN: f64 = 8.0;
+const WALL_RADIUS: f64 = 3.0;
+const CARD_FRAME_H: f64 = 12.0;
+const MESSAGE_PADDING: f64 = 10.0;
+const CAPTION_PADDING: f64 = 6.0;
+const NOTE_PADDING: f64 = 8.0;
 
 /// Where the stages are.
 pub struct Course {
@@ -73,17 +98,17 @@ impl Course {
         const LINE_Y_MIN: f64 = 56.0;
         const TITLE_H_MAX: f64 = 42.0;
 
-        let (band, stages) = component.inset(margin).padded(0.0, 4.0).split_bottom(BAND_H, 0.0);
+        let (band, stages) = component.inset(margin).padded(0.0, MARGIN).split_bottom(BAND_H, 0.0);
         let radius = (component.h * RADIUS_SHARE).clamp(RADIUS_MIN, RADIUS_MAX);
         let y = component.y + (component.h * LINE_SHARE).max(LINE_Y_MIN);
 
         let place = |whole: Area| Place {
             whole,
-            title: Area { h: (y - radius - whole.y - 4.0).min(TITLE_H_MAX), ..whole },
+            title: Area { h: (y - radius - whole.y - MARGIN).min(TITLE_H_MAX), ..whole },
             badge: (whole.center_x(), y),
-            card: whole.below(y + radius + component.h * 0.04),
+            card: whole.below(y + radius + component.h * CARD_GAP_SHARE),
         };
-        let places = stages.columns(&WIDTHS, 5.0).into_iter().map(place).collect();
+        let places = stages.columns(&WIDTHS, COLUMN_GAP).into_iter().map(place).collect();
         Course { component, places, band, radius, is_vertical: false }
     }
 
@@ -103,16 +128,17 @@ impl Course {
             Some(_) if parts.rejection.is_some() => BAND_H,
             Some(_) => 0.0,
         };
-        let (band, stages) = component.padded(6.0, 6.0).split_bottom(band_h, 4.0);
-        let radius = (stages.h / 18.0).min(14.0);
+        let (band, stages) =
+            component.padded(STACKED_PADDING, STACKED_PADDING).split_bottom(band_h, 4.0);
+        let radius = (stages.h / STACKED_H_PER_RADIUS).min(STACKED_RADIUS_MAX);
 
         let place = |whole: Area| {
             let (gates, rest) = whole.split_left(GATES_W, 0.0);
             let (title, card) = rest.split_left(TITLE_W, 2.0);
-            Place { whole, title, badge: (gates.x + 16.0, whole.center_y()), card }
+            Place { whole, title, badge: (gates.x + STACKED_BADGE_X, whole.center_y()), card }
         };
         let heights = if parts.request.is_some() { HEIGHTS } else { [1.0; 6] };
-        let places = stages.rows(&heights, 3.0).into_iter().map(place).collect();
+        let places = stages.rows(&heights, ROW_GAP).into_iter().map(place).collect();
         Course { component, places, band, radius, is_vertical: true }
     }
 
@@ -140,10 +166,10 @@ impl Course {
                 w: WALL_W,
                 h: bottom - top,
             };
-            let gate = self.radius + 5.0;
+            let gate = self.radius + GATE_CLEARANCE;
             for wall in [wall(title.bottom(), y - gate), wall(y + gate, end)] {
-                if wall.h >= 8.0 {
-                    scene.painter().rounded(wall, 3.0, "steel-part");
+                if wall.h >= WALL_H_MIN {
+                    scene.painter().rounded(wall, WALL_RADIUS, "steel-part");
                 }
             }
         }
@@ -173,7 +199,7 @@ impl Course {
             points.push(end);
             scene.painter().at_step(stage + 1, |painter| {
                 painter.line(&points, class);
-                painter.badge(end, self.radius * 0.75, Badge::Refused);
+                painter.badge(end, self.radius * BETWEEN_SCALE, Badge::Refused);
             });
         } else if !parts.written_key().is_empty() {
             points.extend(exit);
@@ -244,7 +270,7 @@ impl Course {
         if space.h < TEXT_FROM_H {
             return;
         }
-        let (text, button) = space.centered(space.w - 24.0, 100.0).split_top(TEXT_H, 4.0);
+        let (text, button) = space.centered(space.w - 24.0, IDLE_H).split_top(TEXT_H, 4.0);
         let (sentence, color) = idle_text(frame, parts);
         scene.painter().paragraph(text, sentence, T15.bold().ink(color));
 
@@ -287,7 +313,7 @@ impl Course {
             _ => change_lines(&finding.changes, space.padded(padding, 3.0)),
         };
 
-        let h = (height_of(&lines) + 12.0).max(CARD_H_MIN).min(space.h);
+        let h = (height_of(&lines) + CARD_FRAME_H).max(CARD_H_MIN).min(space.h);
         let card = if self.is_vertical { space.centered(space.w, h) } else { Area { h, ..space } };
         match outcome {
             Outcome::Skipped => painter.steel_well(card),
@@ -314,7 +340,8 @@ impl Course {
 
         let (x, y) = cache.center();
         let style = T12.bold().centered().ink(Ink::OnSteel);
-        let lines = wrap(t!("drawing-apiserver-watch-cache"), cache.w - 16.0, style, 2);
+        let lines =
+            wrap(t!("drawing-apiserver-watch-cache"), cache.w - 2.0 * NOTE_PADDING, style, 2);
         scene.painter().at_step(WATCH_STEP, |painter| {
             painter.pointed(&[(x, top), (x, cache.y)], STEEL_HEAD, Steel::Active.class());
             painter.line(
@@ -335,7 +362,7 @@ impl Course {
             return;
         }
 
-        let text = self.band.inset(10.0);
+        let text = self.band.inset(MESSAGE_PADDING);
         let lines_of = |words: &str, size: TextStyle, lines_max: usize| {
             wrap(words, text.w, size.centered().ink(Ink::SteelFailed), lines_max)
         };
@@ -357,7 +384,7 @@ impl Course {
         let Some(rejection) = parts.rejection else { return };
         let Some(last) = rejection.model.ended_at() else { return };
 
-        let y = self.band.bottom() - 15.0;
+        let y = self.band.bottom() - REJECTION_LINE_INSET;
         let side = side.filter(|side| y - side.y >= SENDER_H_MIN);
         let gate = |stage: usize| match self.badge(stage) {
             (x, y) if self.is_vertical => (x + REJECTION_LINE_X, y),
@@ -419,12 +446,17 @@ impl Course {
     fn draw_rejection_caption(&self, scene: &mut Scene, rejection: Sent<'_>) -> f64 {
         const STYLE: TextStyle = T12.ink(Ink::OnSteelQuiet);
         let caption = rejection_caption(rejection);
-        let w = (width_of(&caption, STYLE) + 12.0).min(self.band.w);
+        let w = (width_of(&caption, STYLE) + 2.0 * CAPTION_PADDING).min(self.band.w);
 
         let area = Area { y: self.band.y + 1.0, w, h: CAPTION_H, ..self.band };
         scene.object(rejection.item, area, RADIUS, &mut |painter, area| {
             painter.steel_well(area);
-            painter.label((6.0, area.center_y()), w - 12.0, &caption, STYLE);
+            painter.label(
+                (CAPTION_PADDING, area.center_y()),
+                w - 2.0 * CAPTION_PADDING,
+                &caption,
+                STYLE,
+            );
         });
         area.right() + 4.0
     }
@@ -432,13 +464,22 @@ impl Course {
     fn draw_rejection_note(&self, scene: &mut Scene, rejection: Sent<'_>, reason: &str) {
         // The request's own line passes on the left.
         let (_, area) = self.band.split_left(REJECTION_LINE_X, 0.0);
-        let mut lines =
-            wrap(&rejection_caption(rejection), area.w - 16.0, T12.ink(Ink::OnSteelQuiet), 1);
-        lines.extend(wrap(reason, area.w - 16.0, T12.bold().ink(Ink::SteelFailed), 2));
+        let mut lines = wrap(
+            &rejection_caption(rejection),
+            area.w - 2.0 * NOTE_PADDING,
+            T12.ink(Ink::OnSteelQuiet),
+            1,
+        );
+        lines.extend(wrap(
+            reason,
+            area.w - 2.0 * NOTE_PADDING,
+            T12.bold().ink(Ink::SteelFailed),
+            2,
+        ));
 
         scene.object(rejection.item, area, RADIUS, &mut |painter, area| {
             painter.steel_well(area);
-            draw_lines(painter, area.inset(8.0), &lines);
+            draw_lines(painter, area.inset(NOTE_PADDING), &lines);
         });
     }
 }

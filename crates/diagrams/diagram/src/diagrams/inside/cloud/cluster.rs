@@ -29,6 +29,22 @@ const SERVICE_LINE_H: f64 = 30.0;
 const LINE_H: f64 = 20.0;
 /// The share of a stopped controller's height that is kept for its Plug in button.
 const PLUG_SHARE: f64 = 0.55;
+/// The height of the text and the button that stand in for a Service.
+const NO_SERVICE_H: f64 = 70.0;
+/// How far a note and the name above it are from the middle of their card.
+const NOTE_DROP: f64 = 9.0;
+const NAME_RISE: f64 = 8.0;
+/// The width that a controller's name, status and ports leave free before they get smaller.
+const NAME_MARGINS: f64 = 20.0;
+const STATUS_MARGINS: f64 = 12.0;
+const PORTS_MARGINS: f64 = 8.0;
+/// The share of the space for Plug in that the button takes.
+const PLUG_BUTTON_SHARE: f64 = 0.7;
+
+const ROOMY_PADDING: f64 = 10.0;
+const PADDING: f64 = 7.0;
+const ICON_GAP: f64 = 6.0;
+const FIELD_GAP: f64 = 8.0;
 
 impl Rows {
     pub(super) fn of(&self, role: Role) -> Area {
@@ -62,7 +78,8 @@ pub fn draw_objects(scene: &mut Scene, board: &Board, rows: Rows) {
 
         scene.object(item, rows.of(role), PANEL_RADIUS, &mut |painter, area| {
             painter.panel(area, look);
-            let area = area.padded(if area.w >= ROOMY_FROM_W { 10.0 } else { 7.0 }, 4.0);
+            let area =
+                area.padded(if area.w >= ROOMY_FROM_W { ROOMY_PADDING } else { PADDING }, 4.0);
             match part {
                 Part::Service(Some(service)) => draw_service(painter, area, item, service),
                 Part::Service(None) => draw_no_service(painter, area, item),
@@ -75,7 +92,7 @@ pub fn draw_objects(scene: &mut Scene, board: &Board, rows: Rows) {
 fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Service) {
     let rows = area.rows(&SERVICE_ROWS, 0.0);
     let is_deleted = item.state.mark == StatusIcon::Terminating;
-    let (icon, name) = rows[0].split_left(SERVICE_ICON, 6.0);
+    let (icon, name) = rows[0].split_left(SERVICE_ICON, ICON_GAP);
     if is_deleted {
         painter.mark(item.state.mark, icon.x, icon.center_y() - SERVICE_ICON / 2.0, icon.w)
     } else {
@@ -90,7 +107,7 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
         if !has_fields {
             return row;
         }
-        let (name, value) = row.split_left(name_w, 8.0);
+        let (name, value) = row.split_left(name_w, FIELD_GAP);
         painter.label(name.left_center(), row.w, field, T12.quiet());
         value
     };
@@ -113,7 +130,7 @@ fn draw_service(painter: &mut Painter, area: Area, item: &Item, service: &Servic
 fn draw_no_service(painter: &mut Painter, area: Area, item: &Item) {
     let handle = item.handles.first();
     let (button, text) =
-        area.centered(area.w, 70.0).split_bottom(handle.map_or(0.0, |_| BUTTON_H), 0.0);
+        area.centered(area.w, NO_SERVICE_H).split_bottom(handle.map_or(0.0, |_| BUTTON_H), 0.0);
     painter.paragraph(text, &item.label, T13.quiet());
     painter.centered_button(button.inset(-5.0), handle.map_or("", |handle| &handle.label), handle);
 }
@@ -122,8 +139,8 @@ fn draw_no_service(painter: &mut Painter, area: Area, item: &Item) {
 fn draw_summary(painter: &mut Painter, area: Area, item: &Item) {
     let notes = [item.state.note.as_str(), &item.state.word];
     let has_note =
-        painter.first_label((area.x, area.center_y() + 9.0), area.w, &notes, T12.quiet());
-    let y = area.center_y() - if has_note { 8.0 } else { 0.0 };
+        painter.first_label((area.x, area.center_y() + NOTE_DROP), area.w, &notes, T12.quiet());
+    let y = area.center_y() - if has_note { NAME_RISE } else { 0.0 };
     painter.label((area.x, y), area.w, &item.label, T14.bold());
 }
 
@@ -191,19 +208,23 @@ fn draw_controller(
     let is_service = controller.role == Role::Service;
     // Only the service controller can have the largest name.
     let fonts = [T18.bold(), T15.bold(), T14.bold(), T13.bold(), T12.bold()];
-    let name_font = fitting_style(&item.label, width - 20.0, &fonts[usize::from(!is_service)..]);
+    let name_font =
+        fitting_style(&item.label, width - NAME_MARGINS, &fonts[usize::from(!is_service)..]);
 
     let mut lines = vec![(item.label.clone(), name_font)];
     let word = &item.state.word;
-    let word_font = fitting_style(word, width - 12.0, &[T14, T12]);
+    let word_font = fitting_style(word, width - STATUS_MARGINS, &[T14, T12]);
     if !word.is_empty() && width_of(word, word_font) <= width {
         lines.push((word.clone(), if area.h < LARGE_TEXT_FROM_H { T12 } else { word_font }));
     }
     if let Some((port, node_port)) = controller.ports {
         let text = format!("{port} → {node_port}");
         let fonts = [T24.bold(), T20.bold(), T18.bold(), T15.bold(), T12.bold()];
-        let font =
-            fitting_style(&text, width - 8.0, &fonts[usize::from(area.h < LARGE_TEXT_FROM_H)..]);
+        let font = fitting_style(
+            &text,
+            width - PORTS_MARGINS,
+            &fonts[usize::from(area.h < LARGE_TEXT_FROM_H)..],
+        );
         lines.push((text, font));
     }
     lines.extend(controller.nodes.map(|count| (t!("provider-on-nodes", count), T13)));
@@ -217,5 +238,9 @@ fn draw_controller(
     for ((line, font), row) in lines.iter().zip(text.rows(&vec![1.0; lines.len()], 0.0)) {
         painter.label(row.center(), width, line, font.centered().ink(color));
     }
-    painter.centered_button(Area { h: button.h * 0.7, ..button }, t!("inside-plug"), plug);
+    painter.centered_button(
+        Area { h: button.h * PLUG_BUTTON_SHARE, ..button },
+        t!("inside-plug"),
+        plug,
+    );
 }

@@ -28,6 +28,8 @@ const ROUTE_TABLE_RADIUS: f64 = 8.0;
 const ROOMY_FROM_W: f64 = 260.0;
 const BALANCER_TEXT_H_MAX: f64 = 72.0;
 const BALANCER_ICON_MAX: f64 = 48.0;
+/// The shares of the load balancer's address, bar and status.
+const BALANCER_ROWS: [f64; 3] = [2.4, 1.0, 1.8];
 /// The address gets smaller rather than take more than this share of its row.
 const ADDRESS_SHARE: f64 = 0.68;
 /// The share of the VMs' height that the wires to them take, and its limit.
@@ -39,11 +41,23 @@ const ZONE_LINE_H: f64 = 19.0;
 /// From this height, a zone also counts its VMs that are off.
 const THREE_LINES_FROM_H: f64 = 42.0;
 
+const TITLE_INSET_MIN: f64 = 11.0;
+const TITLE_ICON: f64 = 23.0;
+const TEXT_GAP: f64 = 6.0;
+const LARGE_ADDRESS_FROM_H: f64 = 26.0;
+const PROGRESS_H: f64 = 8.0;
+const ROOMY_MACHINE_GAP: f64 = 7.0;
+const MACHINE_GAP: f64 = 3.0;
+const ROUTE_HEAD: f64 = 7.0;
+const PORT_FRAME_W: f64 = 12.0;
+const PORT_RADIUS: f64 = 6.0;
+const STACKED_H_MAX: f64 = 50.0;
+
 /// Draws the provider and what it runs.
 pub fn draw(scene: &mut Scene, board: &Board, provider: &Rc<Item>, plan: &Plan) {
     scene.object(provider, plan.provider, REGION_RADIUS, &mut |painter, area| {
         painter.rounded(area, REGION_RADIUS, "provider-region");
-        let inset = (plan.balancer.x - plan.provider.x).max(11.0);
+        let inset = (plan.balancer.x - plan.provider.x).max(TITLE_INSET_MIN);
         draw_title(painter, Area { y: 5.0, h: TITLE_H - 2.0, ..area.inset(inset) }, provider);
     });
 
@@ -93,12 +107,12 @@ fn draw_title(painter: &mut Painter, mut row: Area, provider: &Item) {
         row = rest;
     }
 
-    let (icon, text) = row.split_left(23.0, 6.0);
+    let (icon, text) = row.split_left(TITLE_ICON, TEXT_GAP);
     let y = row.center_y();
     painter.icon((icon.center_x(), y), icon.w, "k-cloud");
     painter.label((text.x, y), text.w, &provider.label, T14.bold());
 
-    let (_, rest) = text.split_left(name_w, 6.0);
+    let (_, rest) = text.split_left(name_w, TEXT_GAP);
     let (note, style) = match provider.state.mark {
         StatusIcon::Off => (provider.state.word.as_str(), T12.bold().ink(Ink::Failed)),
         _ => (t!("provider-role"), T13.quiet()),
@@ -121,20 +135,20 @@ fn draw_balancer(painter: &mut Painter, area: Area, item: &Item, balancer: &Bala
         text = rest;
     }
 
-    let rows = text.rows(&[2.4, 1.0, 1.8], 0.0);
+    let rows = text.rows(&BALANCER_ROWS, 0.0);
     let title = rows[0];
     let y = rows[0].center_y();
     let fonts = [T20.bold(), T18.bold(), T15.bold(), T13.bold(), T12.bold()];
-    let fonts = if title.h < 26.0 { &fonts[2..] } else { &fonts };
+    let fonts = if title.h < LARGE_ADDRESS_FROM_H { &fonts[2..] } else { &fonts };
     let font = fitting_style(&item.label, title.w * ADDRESS_SHARE, fonts);
     painter.name((title.x, y), title.w, &item.label, font);
     if let Some((port, _)) = balancer.ports {
-        let free_w = title.w - width_of(&item.label, font) - 6.0;
+        let free_w = title.w - width_of(&item.label, font) - TEXT_GAP;
         let text = t!("provider-port", port);
         painter.label_if_fits((title.right(), y), free_w, &text, T12.quiet().right());
     }
 
-    painter.progress(rows[1].centered(rows[1].w, 8.0), balancer.in_use, balancer.targets);
+    painter.progress(rows[1].centered(rows[1].w, PROGRESS_H), balancer.in_use, balancer.targets);
     let style = T12.bold().ink(look.ink());
     painter.label((rows[2].x, rows[2].center_y() + 1.0), rows[2].w, &item.state.word, style);
 }
@@ -165,7 +179,7 @@ fn draw_targets(
     balancer: Option<&Balancer>,
     has_routes: bool,
 ) {
-    let gap = if plan.machines.w >= ROOMY_FROM_W { 7.0 } else { 3.0 };
+    let gap = if plan.machines.w >= ROOMY_FROM_W { ROOMY_MACHINE_GAP } else { MACHINE_GAP };
     let (wires, row) =
         plan.machines.split_top((plan.machines.h * WIRES_SHARE).min(WIRES_H_MAX), 0.0);
     let (targets, are_zones) = targets_for(board, row, gap);
@@ -191,7 +205,7 @@ fn draw_targets(
         }
         if has_routes {
             let points = [(x, plan.route_table.y - 1.0), (x, cell.bottom() + 1.0)];
-            scene.painter().pointed(&points, 7.0, "");
+            scene.painter().pointed(&points, ROUTE_HEAD, "");
         }
 
         scene.object(item, cell, PANEL_RADIUS, &mut |painter, area| {
@@ -239,9 +253,10 @@ fn content_of(area: Area) -> Area {
 fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
     let long = t!("provider-port", port);
     let text = if width_of(&long, T12.bold()) + 20.0 <= area.w { long } else { port.to_string() };
-    let tag = Area { h: PORT_H, ..area }.centered(width_of(&text, T12.bold()) + 12.0, PORT_H);
+    let tag =
+        Area { h: PORT_H, ..area }.centered(width_of(&text, T12.bold()) + PORT_FRAME_W, PORT_H);
 
-    painter.rounded(tag, 6.0, &format!("shape-panel {}", look.class()));
+    painter.rounded(tag, PORT_RADIUS, &format!("shape-panel {}", look.class()));
     let style = T12.bold().centered().ink(look.ink());
     painter.label_if_fits(tag.center(), tag.w, &text, style);
 }
@@ -249,7 +264,7 @@ fn draw_port(painter: &mut Painter, area: Area, port: u16, look: Look) {
 fn draw_machine(painter: &mut Painter, area: Area, item: &Item, is_on: bool) {
     const SWITCH_H: f64 = 22.0;
     let (switch, name) = if area.h >= STACKED_FROM_H {
-        area.centered(area.w, 50.0).split_bottom(SWITCH_H + 2.0, 0.0)
+        area.centered(area.w, STACKED_H_MAX).split_bottom(SWITCH_H + 2.0, 0.0)
     } else {
         area.inset(5.0).split_right(SWITCH_W, 2.0)
     };

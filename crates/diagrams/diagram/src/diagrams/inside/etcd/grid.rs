@@ -35,6 +35,26 @@ const TREE_FROM_W: f64 = 130.0;
 const LARGE_KEY_FROM_H: f64 = 36.0;
 const FOLDER_FROM_H: f64 = 27.0;
 const LARGE_VALUE_FROM_W: f64 = 72.0;
+/// The gap between the bars of two rows, and that before the next column.
+const BAR_GAP: f64 = 6.0;
+const BAR_END_GAP: f64 = 2.0;
+/// The least distance between two texts in the header.
+const HEADER_GAP: f64 = 12.0;
+/// The distance of the tree's trunk from the left edge of the keys.
+const TRUNK_X: f64 = 8.0;
+/// How far a key and its folder are from the middle of their row, with its limits.
+const LINE_OFFSET_SHARE: f64 = 0.2;
+const LINE_OFFSET_MIN: f64 = 6.5;
+const LINE_OFFSET_MAX: f64 = 8.5;
+/// The width that a caption leaves free: after the dot, without it, and before the bar.
+const CAPTION_END_GAP: f64 = 3.0;
+const CAPTION_MARGINS: f64 = 4.0;
+const OUTSIDE_MARGINS: f64 = 8.0;
+
+const LABEL_RADIUS: f64 = 6.0;
+const PREFIX_INDENT: f64 = 4.0;
+const PREFIX_FRAME_W: f64 = 6.0;
+const DOT_RADIUS: f64 = 4.0;
 
 /// Where the rows and columns are.
 pub struct Grid {
@@ -81,7 +101,7 @@ impl Grid {
     /// Returns the bar of a row between two x coordinates.
     fn bar(&self, row: &Row, left: f64, right: f64) -> Area {
         let row = Area { x: left, w: right - left, ..self.row(row) };
-        row.centered(row.w, (self.row_h - 6.0).min(BAR_H_MAX))
+        row.centered(row.w, (self.row_h - BAR_GAP).min(BAR_H_MAX))
     }
 
     /// Draws the grid.
@@ -119,20 +139,21 @@ impl Grid {
     fn draw_prefix(&self, scene: &mut Scene, item: &Rc<Item>) {
         let space = Area { w: self.columns[0].x - self.header.x, ..self.header };
         let sizes = [T18.bold(), T15.bold(), T13.bold(), T12.bold()];
-        let style = fitting_style(&item.label, space.w - 6.0, &sizes).ink(Ink::OnSteel);
-        let area = Area { w: (width_of(&item.label, style) + 6.0).min(space.w), ..space };
+        let style = fitting_style(&item.label, space.w - PREFIX_FRAME_W, &sizes).ink(Ink::OnSteel);
+        let area =
+            Area { w: (width_of(&item.label, style) + PREFIX_FRAME_W).min(space.w), ..space };
 
         // The end of a long prefix names the resource.
         let resource = item.label.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-        scene.object(item, area, 6.0, &mut |painter, area| {
-            let at = (4.0, area.center_y());
-            if !painter.label_if_fits(at, area.w - 4.0, &item.label, style) {
-                painter.name(at, area.w - 4.0, &format!("{resource}/"), style);
+        scene.object(item, area, LABEL_RADIUS, &mut |painter, area| {
+            let at = (PREFIX_INDENT, area.center_y());
+            if !painter.label_if_fits(at, area.w - PREFIX_INDENT, &item.label, style) {
+                painter.name(at, area.w - PREFIX_INDENT, &format!("{resource}/"), style);
             }
         });
 
         let at = (space.right() - 2.0, space.center_y());
-        let free_w = space.w - area.w - 12.0;
+        let free_w = space.w - area.w - HEADER_GAP;
         let style = T12.right().ink(Ink::OnSteelQuiet);
         scene.painter().label_if_fits(at, free_w, t!("drawing-etcd-revision"), style);
     }
@@ -160,7 +181,7 @@ impl Grid {
         } else {
             (&[T15, T13, T12], Ink::OnSteelQuiet)
         };
-        let style = fitting_style(&item.label, header.w - 12.0, sizes).centered().ink(color);
+        let style = fitting_style(&item.label, header.w - HEADER_GAP, sizes).centered().ink(color);
         scene.object(item, header, 8.0, &mut |painter, area| {
             painter.label(area.center(), area.w, &item.label, style);
         });
@@ -170,7 +191,7 @@ impl Grid {
         let indent = if self.keys.w >= TREE_FROM_W { INDENT } else { 0.0 };
         let (branch, area) = self.row(row).split_left(indent, 0.0);
         if indent > 0.0 {
-            let (x, y) = (branch.x + 8.0, branch.center_y());
+            let (x, y) = (branch.x + TRUNK_X, branch.center_y());
             let points = [(x, self.keys.y), (x, y), (branch.right() - 2.0, y)];
             scene.painter().line(&points, "key-tree");
         }
@@ -182,9 +203,9 @@ impl Grid {
             &[T13.bold(), T12.bold()]
         };
         let style = fitting_style(&item.label, area.w - 4.0, sizes).ink(Ink::OnSteel);
-        let offset = (area.h * 0.2).clamp(6.5, 8.5);
+        let offset = (area.h * LINE_OFFSET_SHARE).clamp(LINE_OFFSET_MIN, LINE_OFFSET_MAX);
 
-        scene.object(item, area, 6.0, &mut |painter, area| {
+        scene.object(item, area, LABEL_RADIUS, &mut |painter, area| {
             let y = area.center_y();
             let w = area.w - 2.0;
             let has_folder = area.h >= FOLDER_FROM_H
@@ -207,7 +228,7 @@ impl Grid {
             }
         }
         for (left, right) in bars {
-            painter.rounded(self.bar(row, left, right - 2.0), BAR_RADIUS, "steel-part");
+            painter.rounded(self.bar(row, left, right - BAR_END_GAP), BAR_RADIUS, "steel-part");
         }
     }
 
@@ -229,9 +250,10 @@ impl Grid {
 
         // The dot is on the revision's line, if an earlier version leads up to it and the caption
         // fits.
-        let whole = self.bar(row, first.x + 1.0, last.right() - 2.0);
+        let whole = self.bar(row, first.x + 1.0, last.right() - BAR_END_GAP);
         let from_line = self.bar(row, first.center_x() - DOT_X, whole.right());
-        let has_space = fitting(from_line.w - DOT_W - 3.0) == fitting(whole.w - 4.0);
+        let has_space =
+            fitting(from_line.w - DOT_W - CAPTION_END_GAP) == fitting(whole.w - CAPTION_MARGINS);
         let follows_dark_bar = row.exists[usize::from(value.column)] && free_from < first.x - 1.0;
         let is_on_line = has_space && value.span > 0 && follows_dark_bar;
         let bar = if is_on_line { from_line } else { whole };
@@ -239,9 +261,9 @@ impl Grid {
         // The caption goes after the dot, or else takes the dot's place, or else goes before the
         // bar.
         let is_deletion = value.span == 0;
-        let on_bar = if is_deletion { None } else { fitting(bar.w - DOT_W - 3.0) };
-        let without_dot = if is_deletion { None } else { fitting(bar.w - 4.0) };
-        let before = fitting(first.x - free_from - 8.0);
+        let on_bar = if is_deletion { None } else { fitting(bar.w - DOT_W - CAPTION_END_GAP) };
+        let without_dot = if is_deletion { None } else { fitting(bar.w - CAPTION_MARGINS) };
+        let before = fitting(first.x - free_from - OUTSIDE_MARGINS);
 
         scene.object(item, bar, BAR_RADIUS, &mut |painter, area| {
             if is_deletion {
@@ -256,7 +278,7 @@ impl Grid {
 
             let y = area.center_y();
             let caption = on_bar.map(|index| captions[index]);
-            painter.circle(DOT_X, y, 4.0, Ink::OnLamp.class());
+            painter.circle(DOT_X, y, DOT_RADIUS, Ink::OnLamp.class());
             painter.first_label((DOT_W, y), area.w, caption.as_slice(), style);
         });
 

@@ -42,6 +42,26 @@ const MESSAGE_OFFSET: f64 = 7.0;
 const LABEL_OFFSET: f64 = 13.0;
 /// How far before the first member a write without a quorum stops.
 const REFUSAL_GAP: f64 = 18.0;
+/// How far left of the first member's center a write enters, as a share of its radius.
+const ENTRY_SHARE: f64 = 0.55;
+/// The gaps at the ends of a link.
+const LINK_START_GAP: f64 = 6.0;
+const LINK_END_GAP: f64 = 3.0;
+/// How far a circle's name and switch are from its center, as a share of its radius.
+const LINE_OFFSET_SHARE: f64 = 0.32;
+/// The badge of a member that is a row, and the start of its name.
+const ROW_BADGE_RADIUS: f64 = 7.5;
+const ROW_BADGE_X: f64 = 11.0;
+const ROW_NAME_X: f64 = 21.0;
+
+const CELL_FRAME_W: f64 = 14.0;
+const ROW_GAP: f64 = 3.0;
+const LOWER_LINK_DROP_SHARE: f64 = 0.5;
+const MEMBER_FOCUS_RADIUS: f64 = 10.0;
+const ENTRY_CLEARANCE: f64 = 12.0;
+const ENTRY_HEAD: f64 = 14.0;
+const REFUSAL_RADIUS: f64 = 12.0;
+const BADGE_RADIUS: f64 = 9.0;
 
 /// Returns the least width of the panel for a number of members.
 pub fn width_min(members: usize) -> f64 {
@@ -70,8 +90,11 @@ pub(super) fn draw(
     let others: Vec<_> = parts.members.iter().filter(|(item, _)| item.key != first.key).collect();
 
     let has_circles = others.len() <= CIRCLES_MAX;
-    let cell =
-        Area { w: (2.0 * radius + 14.0).max(CELL_W_MIN), h: 2.0 * radius + ROLE_H + 2.0, ..inside };
+    let cell = Area {
+        w: (2.0 * radius + CELL_FRAME_W).max(CELL_W_MIN),
+        h: 2.0 * radius + ROLE_H + 2.0,
+        ..inside
+    };
     let (column, left) = if has_circles {
         inside.split_right(cell.w, 0.0)
     } else {
@@ -91,7 +114,7 @@ pub(super) fn draw(
             let y = if is_first { center.1 } else { area.y + radius + 1.0 };
             (area, End { center: (area.center_x(), y), radius })
         } else {
-            let row = column.rows(&vec![1.0; others.len()], 3.0)[index];
+            let row = column.rows(&vec![1.0; others.len()], ROW_GAP)[index];
             let area = row.centered(row.w, ROW_H);
             (area, End { center: area.left_center(), radius: 0.0 })
         };
@@ -101,11 +124,11 @@ pub(super) fn draw(
             draw_branch(scene.painter(), start, target.center, *member);
         } else if is_led {
             // The lower link starts lower, to keep clear of the upper one's messages.
-            let drop = if is_first { 0.0 } else { radius * 0.5 };
+            let drop = if is_first { 0.0 } else { radius * LOWER_LINK_DROP_SHARE };
             let source = End { center: (center.0, center.1 + drop), radius: radius - drop * 0.3 };
             draw_link(scene.painter(), source, target, *member, contact.has_stored);
         }
-        scene.object(item, area, 10.0, &mut |painter, area| {
+        scene.object(item, area, MEMBER_FOCUS_RADIUS, &mut |painter, area| {
             if has_circles {
                 draw_circle(painter, item, *member, area, radius, is_first, spacing)
             } else {
@@ -113,17 +136,18 @@ pub(super) fn draw(
             }
         });
     }
-    scene.object(first, cell, 10.0, &mut |painter, area| {
+    scene.object(first, cell, MEMBER_FOCUS_RADIUS, &mut |painter, area| {
         draw_circle(painter, first, contact, area, radius, true, spacing)
     });
 
     let is_met = matches!(part_of(quorum), Some(Part::Quorum(quorum)) if quorum.is_met);
-    let x = center.0 - radius * 0.55;
+    let x = center.0 - radius * ENTRY_SHARE;
     if has_entry {
         draw_entry(scene.painter(), (x, panel.bottom()), cell.bottom() - 4.0, is_met);
     }
 
-    let (_, beside_entry) = left.split_left(if has_entry { x + 12.0 - left.x } else { 6.0 }, 0.0);
+    let (_, beside_entry) =
+        left.split_left(if has_entry { x + ENTRY_CLEARANCE - left.x } else { 6.0 }, 0.0);
     let (count, _) = beside_entry.split_bottom(COUNT_H, 0.0);
     draw_count(scene, quorum, count, is_met);
     x
@@ -148,8 +172,8 @@ fn draw_link(painter: &mut Painter, from: End, to: End, member: Member, is_commi
             from.center.1 + along_y * distance + along_x * aside,
         )
     };
-    let start = from.radius + 6.0;
-    let end = length - to.radius - 3.0;
+    let start = from.radius + LINK_START_GAP;
+    let end = length - to.radius - LINK_END_GAP;
 
     if !member.is_reachable() {
         return painter.line(&[point(start, 0.0), point(end, 0.0)], "wire is-absent steel-idle");
@@ -205,10 +229,10 @@ fn draw_branch(painter: &mut Painter, from: Point, to: Point, member: Member) {
 fn draw_entry(painter: &mut Painter, (x, bottom): Point, top: f64, has_quorum: bool) {
     painter.at_step(WRITE_STEP, |painter| {
         if has_quorum {
-            painter.pointed(&[(x, bottom), (x, top)], 14.0, "bold flush steel-active")
+            painter.pointed(&[(x, bottom), (x, top)], ENTRY_HEAD, "bold flush steel-active")
         } else {
             painter.line(&[(x, bottom), (x, top + REFUSAL_GAP)], "wire bold flush steel-active");
-            painter.badge((x, top + REFUSAL_GAP), 12.0, Badge::Refused);
+            painter.badge((x, top + REFUSAL_GAP), REFUSAL_RADIUS, Badge::Refused);
         }
     });
 }
@@ -228,10 +252,12 @@ fn draw_count(scene: &mut Scene, quorum: &Rc<Item>, area: Area, is_met: bool) {
 }
 
 fn outline_of(member: Member) -> String {
-    let reach = match (member.is_running, member.is_partitioned) {
-        (false, _) => "unreachable steel-failed",
-        (true, true) => "unreachable steel-working",
-        (true, false) => "steel-active",
+    let reach = if !member.is_running {
+        "unreachable steel-failed"
+    } else if member.is_partitioned {
+        "unreachable steel-working"
+    } else {
+        "steel-active"
     };
     format!("steel-part etcd-member {reach} {}", if member.is_leader { "leads" } else { "" })
 }
@@ -252,19 +278,21 @@ fn draw_circle(
 
     let size = if radius >= LARGE_NAME_FROM_RADIUS { T14 } else { T12 };
     let style = size.bold().centered().ink(Ink::OnSteel);
-    painter.label((x, y - radius * 0.32), 2.0 * radius - 8.0, &item.label, style);
-    draw_switch(painter, item, member, (x, y + radius * 0.32));
+    painter.label((x, y - radius * LINE_OFFSET_SHARE), 2.0 * radius - 8.0, &item.label, style);
+    draw_switch(painter, item, member, (x, y + radius * LINE_OFFSET_SHARE));
     if member.has_stored {
         // The name fills the smallest circle, so the badge is farther out.
         let (right, up) = if spacing == Spacing::Tight { (0.88, 0.78) } else { (0.78, 0.68) };
         let at = (x + radius * right, y - radius * up);
-        painter.at_step(STORED_STEP, |painter| painter.badge(at, 9.0, Badge::Passed));
+        painter.at_step(STORED_STEP, |painter| painter.badge(at, BADGE_RADIUS, Badge::Passed));
     }
 
-    let color = match (member.is_running, member.is_partitioned) {
-        (false, _) => Ink::SteelFailed,
-        (true, true) => Ink::SteelWorking,
-        (true, false) => Ink::OnSteel,
+    let color = if !member.is_running {
+        Ink::SteelFailed
+    } else if member.is_partitioned {
+        Ink::SteelWorking
+    } else {
+        Ink::OnSteel
     };
     let style = T12.centered().ink(color).bold_if(member.is_leader);
     let short_role = if member.is_leader { t!("drawing-etcd-leader") } else { "" };
@@ -275,10 +303,17 @@ fn draw_row(painter: &mut Painter, item: &Item, member: Member, area: Area) {
     painter.rounded(area, area.h / 2.0, &outline_of(member));
 
     let y = area.center_y();
-    painter.label((21.0, y), area.w - SWITCH_W - 25.0, &item.label, T12.bold().ink(Ink::OnSteel));
+    painter.label(
+        (ROW_NAME_X, y),
+        area.w - SWITCH_W - 25.0,
+        &item.label,
+        T12.bold().ink(Ink::OnSteel),
+    );
     draw_switch(painter, item, member, (area.right() - SWITCH_W / 2.0 - 3.0, y));
     if member.has_stored {
-        painter.at_step(STORED_STEP, |painter| painter.badge((11.0, y), 7.5, Badge::Passed));
+        painter.at_step(STORED_STEP, |painter| {
+            painter.badge((ROW_BADGE_X, y), ROW_BADGE_RADIUS, Badge::Passed)
+        });
     }
 }
 

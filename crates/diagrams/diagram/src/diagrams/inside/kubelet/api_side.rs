@@ -31,6 +31,28 @@ const PILL_H_MIN: f64 = 22.0;
 const PILL_GAP: f64 = 3.0;
 const PILL_PITCH_MAX: f64 = 37.0;
 const HEARTBEAT_ICON: f64 = 18.0;
+/// The place of a heartbeat's dot along its wire, and its radius.
+const BEAT_SHARE: f64 = 0.75;
+const BEAT_RADIUS: f64 = 5.0;
+/// Where the two reports turn in the gap, and how far above the kubelet's bottom they leave it.
+const STATUS_TURN_SHARE: f64 = 0.3;
+const LEASE_TURN_SHARE: f64 = 0.6;
+const STATUS_RISE: f64 = 34.0;
+const LEASE_RISE: f64 = 16.0;
+/// The shares of the assigned Pods, the status and the Lease in a row.
+const ROW_WEIGHTS: [f64; 3] = [1.3, 1.1, 0.9];
+/// How far a card's text may reach into its right padding.
+const TEXT_OVERHANG: f64 = 4.0;
+
+const ROOMY_TITLE_H: f64 = 26.0;
+const TITLE_H: f64 = 22.0;
+const ROW_TITLE_H: f64 = 20.0;
+const LEASE_GAP_SHARE: f64 = 0.04;
+const WATCH_HEAD: f64 = 11.0;
+const WATCH_Y: f64 = 14.0;
+const LIST_PADDING: f64 = 4.0;
+const TEXT_PADDING: f64 = 8.0;
+const COUNT_FROM_H: f64 = 16.0;
 
 /// The objects in the API server.
 struct Objects<'a> {
@@ -90,7 +112,7 @@ impl<'a> Objects<'a> {
         }
 
         let [watch, status, heartbeat] = ways;
-        painter.pointed(watch, 11.0, "lane is-active");
+        painter.pointed(watch, WATCH_HEAD, "lane is-active");
         if self.status.is_some() {
             painter
                 .at_step(STEP_STATUS, |painter| painter.pointed(status, STEEL_HEAD, "is-active"));
@@ -102,7 +124,7 @@ impl<'a> Objects<'a> {
             self.lease.and_then(|lease| part_of(lease))
             && let [_, (x, top), (_, bottom), _] = *heartbeat
         {
-            painter.circle(x, top + (bottom - top) * 0.75, 5.0, "cycle-request");
+            painter.circle(x, top + (bottom - top) * BEAT_SHARE, BEAT_RADIUS, "cycle-request");
         }
     }
 }
@@ -110,10 +132,11 @@ impl<'a> Objects<'a> {
 /// Draws the API server left of the kubelet.
 pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, kubelet: Area) {
     let Some(objects) = Objects::new(drawing) else { return };
-    let inside = objects.draw_frame(scene, area, if drawing.is_roomy { 26.0 } else { 22.0 });
+    let inside =
+        objects.draw_frame(scene, area, if drawing.is_roomy { ROOMY_TITLE_H } else { TITLE_H });
 
     let card_h = (inside.h * CARD_H_SHARE).clamp(CARD_H_MIN, CARD_H_MAX);
-    let (lease, rest) = inside.split_bottom(card_h, (inside.h * 0.04).max(GAP));
+    let (lease, rest) = inside.split_bottom(card_h, (inside.h * LEASE_GAP_SHARE).max(GAP));
     let (status, rest) = rest.split_bottom(card_h, GAP);
     let assigned = Area { h: rest.h.min(CAPTION_H + 2.0 * CARD_H_MIN), ..rest };
     objects.draw_cards(scene, drawing, [assigned, status, lease]);
@@ -123,11 +146,11 @@ pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, kubelet
     let left = inside.right();
     let right = kubelet.x;
     let gap = right - area.right();
-    let watch_y = assigned.y + 14.0;
-    let status_x = area.right() + gap * 0.3;
-    let lease_x = area.right() + gap * 0.6;
-    let status_y = kubelet.bottom() - 34.0;
-    let lease_y = kubelet.bottom() - 16.0;
+    let watch_y = assigned.y + WATCH_Y;
+    let status_x = area.right() + gap * STATUS_TURN_SHARE;
+    let lease_x = area.right() + gap * LEASE_TURN_SHARE;
+    let status_y = kubelet.bottom() - STATUS_RISE;
+    let lease_y = kubelet.bottom() - LEASE_RISE;
     let report = |from_y: f64, x: f64, card: Area| {
         [(right, from_y), (x, from_y), (x, card.center_y()), (left, card.center_y())]
     };
@@ -149,8 +172,8 @@ pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, kubelet
 /// Draws the API server below a node that ends at `node_bottom`.
 pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, area: Area, node_bottom: f64) {
     let Some(objects) = Objects::new(drawing) else { return };
-    let inside = objects.draw_frame(scene, area, 20.0);
-    let cards = inside.columns(&[1.3, 1.1, 0.9], GAP);
+    let inside = objects.draw_frame(scene, area, ROW_TITLE_H);
+    let cards = inside.columns(&ROW_WEIGHTS, GAP);
     objects.draw_cards(scene, drawing, [cards[0], cards[1], cards[2]]);
 
     let down = |card: Area| [(card.center_x(), node_bottom), (card.center_x(), area.y)];
@@ -169,16 +192,17 @@ fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card
     let mut pods: Vec<_> = children(drawing.board, Some(&item.key), Kind::Pod).collect();
     base::sort::by_key(&mut pods, |pod| pod.rank);
 
-    let list = card.below(card.y + CAPTION_H).padded(4.0, 0.0);
-    let count = count_fitting((list.h - 4.0).max(0.0), PILL_H_MIN, PILL_GAP).min(pods.len());
+    let list = card.below(card.y + CAPTION_H).padded(LIST_PADDING, 0.0);
+    let count =
+        count_fitting((list.h - LIST_PADDING).max(0.0), PILL_H_MIN, PILL_GAP).min(pods.len());
     let has_more = hidden > 0 || count < pods.len();
 
     scene.object(item, card, PANEL_RADIUS, &mut |painter, local| {
         painter.panel(local, Look::Normal);
         let width = local.w - 12.0 - if has_more { MORE_W } else { 0.0 };
         let texts = [&*item.label, t!("kubelet-label-assigned"), "Pods"];
-        painter.first_label((8.0, CAPTION_H / 2.0 + 1.0), width, &texts, T12.quiet());
-        if pods.is_empty() && list.h >= 16.0 {
+        painter.first_label((TEXT_PADDING, CAPTION_H / 2.0 + 1.0), width, &texts, T12.quiet());
+        if pods.is_empty() && list.h >= COUNT_FROM_H {
             let at = (local.center_x(), CAPTION_H + list.h / 2.0 - 2.0);
             painter.label(at, local.w, &item.state.word, T13.bold().centered().quiet());
         }
@@ -195,8 +219,12 @@ fn draw_assigned(scene: &mut Scene, drawing: &Drawing<'_>, item: &Rc<Item>, card
     let more = left_out(scene, &mut pods.into_iter(), Overflow { hidden, failing, listing });
 
     // A smaller scale would name no more Pods, so the count is no reason to choose one.
-    let button =
-        Area { x: card.right() - MORE_W - 4.0, y: card.y + 3.0, w: MORE_W, h: CAPTION_H - 5.0 };
+    let button = Area {
+        x: card.right() - MORE_W - LIST_PADDING,
+        y: card.y + 3.0,
+        w: MORE_W,
+        h: CAPTION_H - 5.0,
+    };
     scene.count_context(button, more);
 }
 
@@ -217,11 +245,11 @@ fn draw_pill(scene: &mut Scene, pod: &Rc<Item>, area: Area, look: Option<Look>) 
 fn draw_card(painter: &mut Painter, card: Area, captions: &[&str]) -> Area {
     painter.panel(card, Look::Normal);
     let rows = card
-        .inset(8.0)
+        .inset(TEXT_PADDING)
         .centered(card.w, (card.h - 4.0).min(CARD_TEXT_H_MAX))
         .rows(&[1.0, 1.15], 0.0);
-    painter.first_label(rows[0].left_center(), rows[0].w + 4.0, captions, T12.quiet());
-    Area { w: rows[1].w + 4.0, ..rows[1] }
+    painter.first_label(rows[0].left_center(), rows[0].w + TEXT_OVERHANG, captions, T12.quiet());
+    Area { w: rows[1].w + TEXT_OVERHANG, ..rows[1] }
 }
 
 /// Draws the first text that fits, as large as possible.

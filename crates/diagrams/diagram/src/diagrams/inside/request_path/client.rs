@@ -14,6 +14,9 @@ use crate::text::{fitting_style, width_of};
 
 const PADDING: f64 = 8.0;
 const ROW_H: f64 = 26.0;
+const ROW_GAP: f64 = 4.0;
+const GAP: f64 = 6.0;
+const RESULT_PADDING: f64 = 3.0;
 /// The least width of the card. For its URL, it can grow to a share of the row, or to the second
 /// width.
 const CARD_W_MIN: f64 = 168.0;
@@ -28,6 +31,13 @@ const BAR_WIDTHS: [f64; 3] = [0.27, 0.39, 0.34];
 const CHIP_FRAME_W: f64 = ROW_H + 8.0;
 /// The step of the motion at which the response arrives.
 const STEP_RESPONSE: usize = 9;
+/// The gap on each side of the client's name.
+const NAME_GAP: f64 = 5.0;
+
+const ICON_W: f64 = 18.0;
+const ICON: f64 = 17.0;
+const LARGE_STATUS_H: f64 = 46.0;
+const STATUS_H: f64 = 32.0;
 
 /// Returns the width of the client's card in a row of this width.
 pub fn card_width(request: Request<'_>, row_w: f64) -> f64 {
@@ -50,21 +60,17 @@ pub fn draw(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
     };
 
     let inner = plan.client.inset(PADDING);
-    let (title, url, result) = match (plan.has_card, plan.is_column) {
-        (true, _) => {
-            let (title, rest) = inner.below(inner.y + 4.0).split_top(ROW_H, 2.0);
-            let (url, rest) = rest.split_top(ROW_H, 0.0);
-            (title, url, rest.padded(0.0, 3.0))
-        }
-        (false, true) => {
-            let (first, url) = inner.padded(0.0, 6.0).split_top(ROW_H, 4.0);
-            let (result, title) = first.split_right(first.w * 0.5, 6.0);
-            (title, url, result)
-        }
-        (false, false) => {
-            let columns = inner.centered(inner.w, ROW_H).columns(&BAR_WIDTHS, 8.0);
-            (columns[0], columns[1], columns[2])
-        }
+    let (title, url, result) = if plan.has_card {
+        let (title, rest) = inner.below(inner.y + ROW_GAP).split_top(ROW_H, ROW_GAP / 2.0);
+        let (url, rest) = rest.split_top(ROW_H, 0.0);
+        (title, url, rest.padded(0.0, RESULT_PADDING))
+    } else if plan.is_column {
+        let (first, url) = inner.padded(0.0, GAP).split_top(ROW_H, ROW_GAP);
+        let (result, title) = first.split_right(first.w / 2.0, GAP);
+        (title, url, result)
+    } else {
+        let columns = inner.centered(inner.w, ROW_H).columns(&BAR_WIDTHS, PADDING);
+        (columns[0], columns[1], columns[2])
     };
 
     scene.object(request.client, plan.client, PANEL_RADIUS, &mut |painter, area| {
@@ -103,16 +109,16 @@ fn draw_title(painter: &mut Painter, request: Request<'_>, mut area: Area) {
 
     let label = &request.client.label;
     let glyph = if request.client.kind == Kind::Pod { "k-pod" } else { "k-client" };
-    let (icon, beside_icon) = area.split_left(18.0, 5.0);
+    let (icon, beside_icon) = area.split_left(ICON_W, NAME_GAP);
     let has_icon = width_of(label, T12.bold()) <= beside_icon.w;
     if has_icon {
-        painter.icon((icon.center_x(), y), 17.0, glyph);
+        painter.icon((icon.center_x(), y), ICON, glyph);
     }
     let text = if has_icon { beside_icon } else { area };
     let style = fitting_style(label, text.w, &[T14.bold(), T13.bold(), T12.bold()]);
     painter.name((text.x, y), text.w, label, style);
 
-    let (_, rest) = text.split_left(width_of(label, style), 5.0);
+    let (_, rest) = text.split_left(width_of(label, style), NAME_GAP);
     painter.label_if_fits((rest.x, y + 0.5), rest.w, &request.path.node, T12.quiet());
 }
 
@@ -143,7 +149,8 @@ fn draw_large_result(painter: &mut Painter, request: Request<'_>, area: Area, co
         return;
     };
 
-    let (size, number_h) = if area.h >= LARGE_RESULT_FROM_H { (T40, 46.0) } else { (T28, 32.0) };
+    let (size, number_h) =
+        if area.h >= LARGE_RESULT_FROM_H { (T40, LARGE_STATUS_H) } else { (T28, STATUS_H) };
     let (number, reason) = area.centered(area.w, number_h + REASON_H).split_top(number_h, 0.0);
     let x = area.center_x();
     let style = size.bold().centered().ink(color);
@@ -164,7 +171,8 @@ fn draw_result_line(painter: &mut Painter, request: Request<'_>, area: Area, col
 
     let status_w = width_of(&status, T24.bold());
     let style = T12.bold().right().ink(color);
-    let has_reason = painter.label_if_fits((x, y + 1.0), area.w - status_w - 8.0, result, style);
-    let reason_w = if has_reason { width_of(result, style) + 6.0 } else { 0.0 };
+    let has_reason =
+        painter.label_if_fits((x, y + 1.0), area.w - status_w - PADDING, result, style);
+    let reason_w = if has_reason { width_of(result, style) + GAP } else { 0.0 };
     painter.label((x - reason_w, y), area.w, &status, T24.bold().right().ink(color));
 }

@@ -30,6 +30,17 @@ const CALL_TRUNK_GAP: f64 = 19.0;
 /// From this height, a stop has large text.
 const LARGE_FROM_H: f64 = 48.0;
 const LOCK: f64 = 16.0;
+/// How far a stop's title and address are from its middle: a share of its height, and the least.
+const LINE_OFFSET_SHARE: f64 = 0.18;
+const LINE_OFFSET_MIN: f64 = 8.0;
+/// The place of the mark that says whether a connection has TLS: from the start of a vertical
+/// arrow, and from the middle of a horizontal one.
+const MARK_BESIDE: Point = (17.0, 11.0);
+const MARK_ABOVE: Point = (-4.0, -16.0);
+
+const TRAY_NAME_INSET: f64 = 12.0;
+const TEXT_MARGINS: f64 = 8.0;
+const PROTOCOL_W: f64 = 40.0;
 
 /// Returns the width that a stop needs.
 pub fn width(request: Request<'_>, stop: &Stop, density: Density) -> f64 {
@@ -74,7 +85,7 @@ pub fn draw_trays(scene: &mut Scene, request: Request<'_>, plan: &Plan) {
 
         scene.object(node, tray, REGION_RADIUS, &mut |painter, area| {
             painter.rounded(area, REGION_RADIUS - 2.0, "fill-tray");
-            let at = (area.w - 12.0, above / 2.0);
+            let at = (area.w - TRAY_NAME_INSET, above / 2.0);
             painter.name(at, area.w - 16.0, &node.label, T12.bold().quiet().right());
         });
     }
@@ -185,8 +196,12 @@ fn draw_stop(
         let is_large = area.h >= LARGE_FROM_H;
         let x = area.center_x();
         let y = area.center_y();
-        let width = area.w - 8.0;
-        let offset = if stop.address.is_empty() { 0.0 } else { (area.h * 0.18).max(8.0) };
+        let width = area.w - TEXT_MARGINS;
+        let offset = if stop.address.is_empty() {
+            0.0
+        } else {
+            (area.h * LINE_OFFSET_SHARE).max(LINE_OFFSET_MIN)
+        };
         let titles: &[TextStyle] = if is_large {
             &[T15.bold(), T14.bold(), T13.bold(), T12.bold()]
         } else {
@@ -222,9 +237,9 @@ fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &
 
     // In a vertical layout, the mark is beside the arrow's start, above the next node box.
     let (x, y) = if is_vertical {
-        (start.0 + 17.0, start.1 + 11.0)
+        (start.0 + MARK_BESIDE.0, start.1 + MARK_BESIDE.1)
     } else {
-        (middle.0 - 4.0, start.1 - 16.0)
+        (middle.0 + MARK_ABOVE.0, start.1 + MARK_ABOVE.1)
     };
     let is_first_plain = index > 0 && path.stops[index - 1].link != Link::Http;
     match path.stops[index].link {
@@ -233,7 +248,7 @@ fn draw_arrow(painter: &mut Painter, request: Request<'_>, index: usize, wire: &
             painter.glyph_as("h-lock", x - LOCK / 2.0, y - LOCK / 2.0, (LOCK, LOCK), class);
         }
         Link::Http if is_first_plain && is_vertical => {
-            painter.label((x - 6.0, y + 2.0), 40.0, "HTTP", T12.bold().ink(look.ink()));
+            painter.label((x - 6.0, y + 2.0), PROTOCOL_W, "HTTP", T12.bold().ink(look.ink()));
         }
         Link::Http if is_first_plain => {
             let style = T12.bold().centered().ink(look.ink());

@@ -36,6 +36,65 @@ const REFUSAL_SCALE: f64 = 1.35;
 /// The distance between the lines of a long reason.
 const REASON_PITCH: f64 = 13.0;
 const HEADER_RADIUS: f64 = 6.0;
+/// The gap below a stage's header.
+const HEADER_GAP: f64 = 2.0;
+/// Where the wires to the nodes bend, as a share of their length from the nodes.
+const FAN_BEND_SHARE: f64 = 0.42;
+/// The gap between lanes as a share of their distance, and its limits.
+const LANE_GAP_SHARE: f64 = 0.15;
+const LANE_GAP_MIN: f64 = 2.0;
+const LANE_GAP_MAX: f64 = 10.0;
+/// The height of a node's bar as a share of its card's, and its limits.
+const BAR_SHARE: f64 = 0.25;
+const BAR_H_MIN: f64 = 5.0;
+const BAR_H_MAX: f64 = 13.0;
+/// The largest radius of a filter's badge, as a share of its lane's height.
+const BADGE_SHARE_MAX: f64 = 0.4;
+
+const BAR_RADIUS: f64 = 1.5;
+const TICK_OVERHANG: f64 = 2.0;
+const POST_MARGIN: f64 = 3.0;
+const TEXT_GAP: f64 = 10.0;
+const NOTE_H: f64 = 16.0;
+const SCORE_MARGIN: f64 = 3.0;
+
+/// The sizes that depend on whether the pane is roomy.
+struct Metrics {
+    name_style: TextStyle,
+    /// The width of the Nodes stage apart from the longest name.
+    nodes_frame_w: f64,
+    /// The gaps before and after the Filter stage.
+    filter_gap: f64,
+    score_gap: f64,
+    filter_w_min: f64,
+    post_w: f64,
+    badge_radius: f64,
+}
+
+impl Metrics {
+    const ROOMY: Metrics = Metrics {
+        name_style: T15.bold(),
+        nodes_frame_w: 24.0,
+        filter_gap: 10.0,
+        score_gap: 12.0,
+        filter_w_min: 84.0,
+        post_w: 10.0,
+        badge_radius: 11.0,
+    };
+    const TIGHT: Metrics = Metrics {
+        name_style: T12.bold(),
+        nodes_frame_w: 16.0,
+        filter_gap: 6.0,
+        score_gap: 8.0,
+        filter_w_min: 54.0,
+        post_w: 7.0,
+        badge_radius: 9.0,
+    };
+
+    fn of(drawing: &Drawing<'_>) -> Metrics {
+        if drawing.is_roomy { Metrics::ROOMY } else { Metrics::TIGHT }
+    }
+}
 
 /// The areas of the three stages.
 struct Stages {
@@ -71,7 +130,7 @@ pub fn draw(
         let card = Area { w: stages.nodes.w, ..row };
         let y = row.center_y();
         if let Some(source) = source {
-            let bend = card.x - (card.x - source.0) * 0.42;
+            let bend = card.x - (card.x - source.0) * FAN_BEND_SHARE;
             let way = [source, (bend, source.1), (bend, y), (card.x, y)];
             let painter = scene.painter();
             painter.at_step(STEP_NODES, |painter| painter.line(&way, "wire fan steel-idle"));
@@ -99,7 +158,7 @@ pub fn draw(
 /// Divides the height among the lanes. A few lanes are spread out, but don't grow without limit.
 fn rows(area: Area, count: usize) -> Vec<Area> {
     let pitch = (area.h / count.max(1) as f64).min(LANE_H_MAX + LANE_SPREAD_MAX);
-    let h = (pitch - (pitch * 0.15).clamp(2.0, 10.0)).min(LANE_H_MAX);
+    let h = (pitch - (pitch * LANE_GAP_SHARE).clamp(LANE_GAP_MIN, LANE_GAP_MAX)).min(LANE_H_MAX);
     let block = area.centered(area.w, pitch * count as f64);
 
     let row = |index: usize| Area { y: block.y + pitch * index as f64, h: pitch, ..area };
@@ -108,6 +167,8 @@ fn rows(area: Area, count: usize) -> Vec<Area> {
 
 impl Stages {
     fn new(drawing: &Drawing<'_>, area: Area) -> Stages {
+        const ROOMY_NODES_W: (f64, f64) = (156.0, 210.0);
+        const CAPTIONED_NODES_W: (f64, f64) = (116.0, 170.0);
         const NODES_W_MIN: f64 = 98.0;
         const NODES_SHARE_MAX: f64 = 0.34;
         /// The least width of a filter with a caption, and the width of one without it.
@@ -115,19 +176,19 @@ impl Stages {
         const GATE_W: f64 = 24.0;
         const FILTER_PADDING: f64 = 4.0;
 
+        let metrics = Metrics::of(drawing);
+
         // The nodes' width follows their names, within limits.
-        let (style, padding) =
-            if drawing.is_roomy { (T15.bold(), 24.0) } else { (T12.bold(), 16.0) };
         let (w_min, w_max) = if drawing.is_roomy {
-            (156.0, 210.0)
+            ROOMY_NODES_W
         } else if drawing.has_captions {
-            (116.0, 170.0)
+            CAPTIONED_NODES_W
         } else {
             (NODES_W_MIN, (area.w * NODES_SHARE_MAX).max(NODES_W_MIN))
         };
-        let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, style));
-        let nodes_w = (names.fold(0.0, f64::max) + padding).clamp(w_min, w_max);
-        let (nodes, rest) = area.split_left(nodes_w, if drawing.is_roomy { 10.0 } else { 6.0 });
+        let names = drawing.lanes.iter().map(|(item, _)| width_of(&item.label, metrics.name_style));
+        let nodes_w = (names.fold(0.0, f64::max) + metrics.nodes_frame_w).clamp(w_min, w_max);
+        let (nodes, rest) = area.split_left(nodes_w, metrics.filter_gap);
 
         let gate_w = |caption: &String| {
             if drawing.has_captions {
@@ -139,9 +200,9 @@ impl Stages {
         let widths: Vec<f64> = drawing.cycle.filters.iter().map(gate_w).collect();
         let filter_w =
             (widths.iter().sum::<f64>() + 2.0 * FILTER_PADDING).min(rest.w * FILTER_SHARE_MAX);
-        let filter_w = filter_w.max(if drawing.is_roomy { 84.0 } else { 54.0 });
+        let filter_w = filter_w.max(metrics.filter_w_min);
 
-        let (filter, score) = rest.split_left(filter_w, if drawing.is_roomy { 12.0 } else { 8.0 });
+        let (filter, score) = rest.split_left(filter_w, metrics.score_gap);
         Stages { nodes, filter, score, gates: filter.inset(FILTER_PADDING).columns(&widths, 0.0) }
     }
 
@@ -150,7 +211,7 @@ impl Stages {
         let item = |key| drawing.board.item(key);
 
         if let Some(item) = item(NODES) {
-            let header = Area { h: header_h - 2.0, ..self.nodes };
+            let header = Area { h: header_h - HEADER_GAP, ..self.nodes };
             scene.object(item, header, HEADER_RADIUS, &mut |painter, local| {
                 drawing.title(painter, local, &item.label);
                 drawing.caption(painter, local, &item.state.word);
@@ -162,11 +223,15 @@ impl Stages {
                 painter.steel_well(local);
                 drawing.title(painter, local.inset(TITLE_PADDING), &item.label);
 
-                let post_w = if drawing.is_roomy { 10.0 } else { 7.0 };
+                let post_w = Metrics::of(drawing).post_w;
                 for (gate, caption) in self.gates.iter().zip(&drawing.cycle.filters) {
                     let gate = gate.moved(-self.filter.x, -self.filter.y);
-                    let post = gate.below(header_h).padded((gate.w - post_w) / 2.0, 3.0);
-                    painter.rounded(Area { h: post.h - 3.0, ..post }, 3.0, "steel-part");
+                    let post = gate.below(header_h).padded((gate.w - post_w) / 2.0, POST_MARGIN);
+                    painter.rounded(
+                        Area { h: post.h - POST_MARGIN, ..post },
+                        POST_MARGIN,
+                        "steel-part",
+                    );
                     if drawing.has_captions {
                         let style = T12.centered().ink(Ink::OnSteelQuiet);
                         painter.label_if_fits(
@@ -181,7 +246,7 @@ impl Stages {
         }
 
         if let Some(item) = item(SCORE) {
-            let header = Area { h: header_h - 2.0, ..self.score };
+            let header = Area { h: header_h - HEADER_GAP, ..self.score };
             scene.object(item, header, HEADER_RADIUS, &mut |painter, local| {
                 const CAPTION_H: f64 = 18.0;
 
@@ -190,7 +255,7 @@ impl Stages {
                 let legend = if drawing.has_captions {
                     Area { y: CAPTION_Y - CAPTION_H / 2.0, h: CAPTION_H, ..local }
                 } else {
-                    Area { h: HEADER_H, ..local.split_left(title_end, 10.0).1 }
+                    Area { h: HEADER_H, ..local.split_left(title_end, TEXT_GAP).1 }
                 };
                 scores::draw_legend(painter, bars, legend);
                 if drawing.cycle.scorers.is_empty() {
@@ -212,7 +277,7 @@ impl Stages {
         let is_rejected = matches!(lane.verdict, Verdict::Excluded | Verdict::Rejected(_));
 
         let end = match gates.last() {
-            _ if !is_rejected => self.score.x - 3.0,
+            _ if !is_rejected => self.score.x - SCORE_MARGIN,
             Some(last) => last.center_x(),
             None => return,
         };
@@ -222,7 +287,7 @@ impl Stages {
             painter.at_step(STEP_TOTAL, |painter| painter.line(&way, "wire lane steel-active"));
         }
 
-        let radius = (if drawing.is_roomy { 11.0_f64 } else { 9.0 }).min(row.h * 0.4);
+        let radius = Metrics::of(drawing).badge_radius.min(row.h * BADGE_SHARE_MAX);
         for (index, gate) in gates.iter().enumerate() {
             let (badge, radius) = if is_rejected && index + 1 == gates.len() {
                 (Badge::Refused, radius * REFUSAL_SCALE)
@@ -258,7 +323,7 @@ fn draw_node(scene: &mut Scene, item: &Rc<Item>, lane: &Lane, card: Area) {
             return painter.name(inside.left_center(), inside.w, &item.label, style);
         };
 
-        let bar_h = (card.h * 0.25).clamp(5.0, 13.0);
+        let bar_h = (card.h * BAR_SHARE).clamp(BAR_H_MIN, BAR_H_MAX);
         let margin = (card.h - style.size() - bar_h) / 3.0;
         painter.name((inside.x, margin + style.size() / 2.0), inside.w, &item.label, style);
         let bar = Area { y: card.h - margin - bar_h, h: bar_h, ..inside };
@@ -274,7 +339,11 @@ fn draw_load(painter: &mut Painter, area: Area, load: Load, lane: &Lane) {
         let left = x_of(from);
         let right = x_of(to);
         if right > left {
-            painter.rounded(Area { x: left, w: (right - left).max(1.5), ..area }, 1.5, class);
+            painter.rounded(
+                Area { x: left, w: (right - left).max(BAR_RADIUS), ..area },
+                BAR_RADIUS,
+                class,
+            );
         }
     };
 
@@ -286,7 +355,7 @@ fn draw_load(painter: &mut Painter, area: Area, load: Load, lane: &Lane) {
         span(load.requested, end.min(FULL), "cycle-request");
         span(load.requested.max(FULL), end, "fill-failed");
     }
-    painter.down(x_of(FULL), area.y - 2.0, area.bottom() + 2.0, "cycle-limit");
+    painter.down(x_of(FULL), area.y - TICK_OVERHANG, area.bottom() + TICK_OVERHANG, "cycle-limit");
 }
 
 /// Draws why a node was rejected, with the details beside or below that if they fit.
@@ -310,10 +379,10 @@ fn draw_reason(painter: &mut Painter, drawing: &Drawing<'_>, item: &Item, area: 
     };
 
     const NOTE: TextStyle = T12.ink(Ink::OnSteelQuiet);
-    let beside = area.split_left(width_of(reason, size), 10.0).1;
+    let beside = area.split_left(width_of(reason, size), TEXT_GAP).1;
     let is_beside = painter.label_if_fits((beside.x, area.center_y() + 1.0), beside.w, note, NOTE);
     let is_below = !is_beside
-        && area.h >= size.size() + 16.0
+        && area.h >= size.size() + NOTE_H
         && painter.label_if_fits((area.x, area.center_y() + 10.0), area.w, note, NOTE);
 
     let y = area.center_y() - if is_below { 7.0 } else { 0.0 };
@@ -328,7 +397,7 @@ fn draw_unscored(painter: &mut Painter, area: Area) -> f64 {
     let text = if fits { long } else { t!("scheduler-label-no-scoring-short") };
 
     painter.at_step(STEP_SCORE, |painter| {
-        painter.label((area.x + 3.0, area.center_y()), area.w - 3.0, text, STYLE);
+        painter.label((area.x + SCORE_MARGIN, area.center_y()), area.w - SCORE_MARGIN, text, STYLE);
     });
     (area.x + width_of(text, STYLE) + 12.0).min(area.right())
 }

@@ -33,6 +33,50 @@ const MARK: f64 = 15.0;
 const MARK_W: f64 = 20.0;
 /// The width of a waiting Pod's pill apart from its name.
 const PILL_FRAME_W: f64 = 38.0;
+/// Where the contents of a queue in a row start: below its title, or beside it.
+const ROW_TITLE_H: f64 = 22.0;
+const ROW_CONTENTS_X: f64 = 58.0;
+/// The width that a line on the Pod's card leaves free, and the most of its height that it fills.
+const TEXT_SLACK: f64 = 6.0;
+const TEXT_SHARE_MAX: f64 = 0.85;
+
+const COUNT_W_MAX: f64 = 200.0;
+const TRIAL_RADIUS: f64 = 12.0;
+const TRIAL_TITLE_Y: f64 = 13.0;
+const WIDE_TRIAL_FROM_W: f64 = 120.0;
+
+/// The sizes of a queue in a column, which depend on whether the pane is roomy.
+struct Metrics {
+    title_h: f64,
+    /// The height of the Pod's card, without the slider and with it.
+    card_h: f64,
+    slider_card_h: f64,
+    card_radius_max: f64,
+    /// The distance of the count from the title, if no Pod is drawn there.
+    count_y: f64,
+}
+
+impl Metrics {
+    fn of(drawing: &Drawing<'_>) -> Metrics {
+        if drawing.is_roomy {
+            Metrics {
+                title_h: 30.0,
+                card_h: 100.0,
+                slider_card_h: 148.0,
+                card_radius_max: 26.0,
+                count_y: 3.0,
+            }
+        } else {
+            Metrics {
+                title_h: 24.0,
+                card_h: 76.0,
+                slider_card_h: 122.0,
+                card_radius_max: 20.0,
+                count_y: 6.0,
+            }
+        }
+    }
+}
 
 impl Drawing<'_> {
     pub(super) fn slider(&self) -> Option<&Handle> {
@@ -47,20 +91,14 @@ pub fn draw_column(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) -> Opti
         drawing.title(painter, local.inset(TITLE_PADDING), &drawing.queue.label);
     });
 
-    let title_h = if drawing.is_roomy { 30.0 } else { 24.0 };
+    let Metrics { title_h, card_h, slider_card_h, .. } = Metrics::of(drawing);
     let inside = well.below(well.y + title_h).padded(PADDING, PADDING);
     let (trial, above) = inside.split_bottom(TRIAL_H, GAP + 1.0);
 
     let has_slider = drawing.slider().is_some();
     let is_apart = has_slider && !drawing.cycle.is_demo;
     let free = if is_apart { above } else { inside };
-    // The Pod's card is higher if it has the slider.
-    let wanted_h: f64 = match (has_slider && !is_apart, drawing.is_roomy) {
-        (true, true) => 148.0,
-        (true, false) => 122.0,
-        (false, true) => 100.0,
-        (false, false) => 76.0,
-    };
+    let wanted_h = if has_slider && !is_apart { slider_card_h } else { card_h };
     let (card, waiting) = free.split_bottom(wanted_h.min(free.h), 0.0);
     draw_waiting(scene, drawing, waiting);
 
@@ -84,14 +122,19 @@ pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) {
         );
         if is_tall && (drawing.cycle.waiting > 0 || drawing.cycle.outcome == Outcome::Requeued) {
             let at = (local.right() - TITLE_PADDING, 14.0);
-            painter.label(at, 200.0, &drawing.queue.state.word, T12.right().ink(Ink::OnSteelQuiet));
+            painter.label(
+                at,
+                COUNT_W_MAX,
+                &drawing.queue.state.word,
+                T12.right().ink(Ink::OnSteelQuiet),
+            );
         }
     });
 
     let inside = if is_tall {
-        well.below(well.y + 22.0).padded(PADDING, PADDING)
+        well.below(well.y + ROW_TITLE_H).padded(PADDING, PADDING)
     } else {
-        well.split_left(58.0, 0.0).1.padded(4.0, 3.0)
+        well.split_left(ROW_CONTENTS_X, 0.0).1.padded(4.0, 3.0)
     };
     let (trial, beside) = inside.split_right(inside.w * TRIAL_SHARE, GAP + 1.0);
     let has_slider = drawing.slider().is_some();
@@ -109,7 +152,7 @@ pub fn draw_row(scene: &mut Scene, drawing: &Drawing<'_>, well: Area) {
 pub fn draw_slider(painter: &mut Painter, drawing: &Drawing<'_>, area: Area, is_apart: bool) {
     let Some(handle) = drawing.slider() else { return };
     if is_apart {
-        painter.raised(area, 12.0, Look::Normal);
+        painter.raised(area, TRIAL_RADIUS, Look::Normal);
     }
 
     if is_apart && area.h >= TRIAL_H {
@@ -119,11 +162,12 @@ pub fn draw_slider(painter: &mut Painter, drawing: &Drawing<'_>, area: Area, is_
         };
         let title = t!("scheduler-label-try");
         let texts = [&*format!("{title}: {value}"), title];
-        let at = (area.center_x(), area.y + 13.0);
+        let at = (area.center_x(), area.y + TRIAL_TITLE_Y);
         painter.first_label(at, area.w - 10.0, &texts, T12.bold().centered().ink(Ink::Accent));
     }
-    let (track, _) =
-        area.padded(if area.w >= 120.0 { 9.0 } else { 5.0 }, 6.0).split_bottom(KNOB_H, 0.0);
+    let (track, _) = area
+        .padded(if area.w >= WIDE_TRIAL_FROM_W { 9.0 } else { 5.0 }, 6.0)
+        .split_bottom(KNOB_H, 0.0);
     painter.slider(track, Some(handle));
 }
 
@@ -135,7 +179,7 @@ fn draw_card(
     card: Area,
     text_area: impl Fn(Area) -> Area,
 ) {
-    let radius = (card.h / 2.0).min(if drawing.is_roomy { 26.0 } else { 20.0 });
+    let radius = (card.h / 2.0).min(Metrics::of(drawing).card_radius_max);
     scene.at_step(STEP_POD, |scene| {
         scene.object(pod, card, radius, &mut |painter, local| {
             painter.rounded(local, radius, "cycle-pod");
@@ -147,7 +191,7 @@ fn draw_card(
 fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area: Area) {
     let cycle = drawing.cycle;
     // A long request wraps, and takes the line of the other one.
-    let is_long = width_of(&cycle.request, T14.bold()) > area.w - 6.0;
+    let is_long = width_of(&cycle.request, T14.bold()) > area.w - TEXT_SLACK;
     let wrapped = if is_long { cycle.request.rsplit_once(' ') } else { None };
     let (request, below) = wrapped.unwrap_or((&cycle.request, &cycle.other_request));
     let below = if wrapped.is_none() && width_of(below, T12) > area.w { "" } else { below };
@@ -166,7 +210,8 @@ fn draw_card_text(painter: &mut Painter, drawing: &Drawing<'_>, pod: &Item, area
     {
         let icon_w = if index == 0 { MARK_W } else { 0.0 };
         let fits = |style: &TextStyle| {
-            width_of(text, *style) + icon_w <= row.w - 6.0 && style.size() <= row.h * 0.85
+            width_of(text, *style) + icon_w <= row.w - TEXT_SLACK
+                && style.size() <= row.h * TEXT_SHARE_MAX
         };
         let fitting = styles.iter().copied().find(fits);
         let style = fitting.unwrap_or(styles[styles.len() - 1]);
@@ -192,7 +237,7 @@ fn draw_waiting(scene: &mut Scene, drawing: &Drawing<'_>, area: Area) {
     let waiting = drawing.cycle.waiting as usize;
     if waiting == 0 || capacity == 0 {
         if area.h >= ARROW_H && drawing.cycle.outcome != Outcome::None {
-            let at = (area.x + 3.0, area.y + if drawing.is_roomy { 3.0 } else { 6.0 });
+            let at = (area.x + 3.0, area.y + Metrics::of(drawing).count_y);
             let style = T12.ink(Ink::OnSteelQuiet);
             scene.painter().label(at, area.w, &drawing.queue.state.word, style);
         }
