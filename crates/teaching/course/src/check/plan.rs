@@ -193,7 +193,7 @@ impl Reader<'_> {
 
     fn read_inline_code(&mut self, code: &str) {
         self.add_prose(code);
-        if !code.contains(' ') || !commands::is_command(code) {
+        if !code.contains(char::is_whitespace) || !commands::is_command(code) {
             return;
         }
 
@@ -257,7 +257,8 @@ fn without_prompt(line: &str) -> &str {
 /// Returns whether code is a whole kubectl or Helm command that may change something. `kubectl apply -f`
 /// and `kubectl create deployment` only name a command.
 fn changes_cluster(code: &str) -> bool {
-    let command = Invocation::first_in(code);
+    // The terminal reads no-break spaces and typographic dashes as the plain ones.
+    let command = Invocation::first_in(&terminal::script(code).unwrap_or_default());
     let has_file = ["filename", "kustomize"].iter().any(|flag| command.flag(flag).is_some());
     let has_target = command.operands.len() > 1
         || !command.operands.is_empty() && !command.flags.is_empty()

@@ -105,6 +105,10 @@ fn an_incomplete_manifest_is_listed_but_an_excerpt_is_not() {
 fn a_sentence_is_listed_if_its_command_would_change_the_cluster() {
     let sentence = "Use `kubectl create`, `kubectl get pods -A` and\n`kubectl create ns tea` now.";
     check(sentence, &["2 notPlayed kubectl create ns tea"]);
+    check(
+        "Use `kubectl\u{a0}create\u{a0}ns\u{a0}tea`.",
+        &["1 notPlayed kubectl\u{a0}create\u{a0}ns\u{a0}tea"],
+    );
     check(&format!("{sentence}\n```\nkubectl create ns tea\n```"), &[]);
 }
 
