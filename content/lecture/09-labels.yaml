@@ -186,13 +186,12 @@ scene:
       - script: test -z "$(kubectl get pods -l app=wbe -o name)"
       - script: kubectl exec -n clients client -- wget -q -T 1 -O- http://web.default/ 2>&1 | grep -c 'Connection refused'
       - script: test -z "$(kubectl get endpointslices -o jsonpath='{..targetRef.name}')"
-    - text: Every Pod is healthy, but the [Service](service/default/web) has no endpoints, so connections are [refused]('Connection refused').
+    - text: Every Pod is healthy, but the [Service](service/default/web) has no endpoints, so connections are refused.
       passage: >-
         Now every Pod is healthy, and the shop is down. The [Service](service/default/web) has no endpoints, and a
-        client's log shows [Connection refused]('Connection refused'). When a Service doesn't answer, start by comparing
+        client's log shows `Connection refused`. When a Service doesn't answer, start by comparing
         its selector with the Pods' labels.
       show: [box 'Endpoints', pod/default/web-*]
-      output: true
       timeline:
       - {at: 500ms, run: kubectl logs client -n clients --tail=1}
       duration: 2s
