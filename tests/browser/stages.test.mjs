@@ -12,7 +12,7 @@ after(close);
 /** The worker opens the nearest stage that exists, which here is the question. */
 const QUESTION = "#scene/9/1/99";
 
-/** Measures the canvas and the text. Runs in the page. */
+/** Measures the figure, which the diagram shares with its card, and the text. Runs in the page. */
 function measure() {
   const element = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
   const isSmall = (/** @type {Element} */ text) => {
@@ -24,7 +24,7 @@ function measure() {
   );
 
   return {
-    canvas: { width: element(".canvas").offsetWidth, height: element(".canvas").offsetHeight },
+    figure: { width: element(".card-area").offsetWidth, height: element(".card-area").offsetHeight },
     smallTexts: texts.filter(isSmall).map((text) => text.textContent),
     isCut: element("#told").scrollHeight > element("#told").clientHeight + 2,
     nextSize: Math.min(element("#next-hop").offsetWidth, element("#next-hop").offsetHeight),
@@ -32,12 +32,12 @@ function measure() {
   };
 }
 
-for (const { width, height, canvasHeight } of [
-  { width: 390, height: 664, canvasHeight: 500 },
-  { width: 360, height: 600, canvasHeight: 436 },
-  { width: 844, height: 390, canvasHeight: 300 },
+for (const { width, height, figureHeight } of [
+  { width: 390, height: 664, figureHeight: 500 },
+  { width: 360, height: 600, figureHeight: 436 },
+  { width: 844, height: 390, figureHeight: 300 },
 ]) {
-  test(`at ${width}x${height}, the canvas keeps its size and all text is readable`, async () => {
+  test(`at ${width}x${height}, the figure keeps its size and all text is readable`, async () => {
     const { page } = await open(QUESTION, { width, height });
     await advanceUntil(page, page.locator(".scene-choices"));
     await advance(page, 0);
@@ -54,9 +54,9 @@ for (const { width, height, canvasHeight } of [
     await advance(page, 15);
     assert.deepEqual((await page.evaluate(measure)).smallTexts, [], "in two futures");
 
-    assert.deepEqual(command.canvas, question.canvas);
-    for (const { canvas, smallTexts, isCut, nextSize, exitRight } of [question, command]) {
-      assert.ok(canvas.width >= width && canvas.height >= canvasHeight, JSON.stringify(canvas));
+    assert.deepEqual(command.figure, question.figure);
+    for (const { figure, smallTexts, isCut, nextSize, exitRight } of [question, command]) {
+      assert.ok(figure.width >= width && figure.height >= figureHeight, JSON.stringify(figure));
       assert.deepEqual(smallTexts, []);
       assert.ok(!isCut, "the whole sentence shows");
       assert.ok(nextSize >= 44 && exitRight <= width, JSON.stringify({ nextSize, exitRight }));
