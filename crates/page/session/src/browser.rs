@@ -26,7 +26,7 @@ use viewmodel::{Source as _, key_of};
 
 use crate::observe::source::ClusterSource;
 use crate::outbox::Outbox;
-use crate::run::{Run, finish_instant};
+use crate::run::Run;
 use client::Route;
 pub(crate) use requests::{RecentRequests, SentRequest, sender};
 use url::Url;
@@ -174,7 +174,7 @@ impl Browser {
             from: sender(&route.from).into(),
             url: route.url.to_string().into(),
         });
-        finish_instant(&mut copy);
+        copy.finish_instant();
         Cow::Owned(copy)
     }
 

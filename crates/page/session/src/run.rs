@@ -163,9 +163,9 @@ impl Run {
         !has_commands && self.question.is_none() && self.draft.is_empty()
     }
 
-    /// Calls [`finish_instant`] on the displayed cluster.
+    /// Calls [`Cluster::finish_instant`] on the displayed cluster.
     pub fn finish_instant(&mut self) {
-        finish_instant(&mut self.cluster);
+        self.cluster.finish_instant();
     }
 
     /// Runs a new command on the displayed cluster, and returns its log position. If it changes the
@@ -179,11 +179,4 @@ impl Run {
         }
         number
     }
-}
-
-/// Runs the simulator events that have the cluster's current time, between which a time slice can end.
-///
-/// A replay runs them before an input of that time, and before it ends, so the live run has to as well.
-pub(crate) fn finish_instant(cluster: &mut Cluster) {
-    cluster.run_until(cluster.now());
 }

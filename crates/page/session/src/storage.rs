@@ -20,7 +20,7 @@ use crate::downloads;
 use crate::observe::actions;
 use crate::observe::feed::micros;
 use crate::outbox::Outbox;
-use crate::run::{Attachments, Run, finish_instant, run_file};
+use crate::run::{Attachments, Run, run_file};
 use crate::workspace::{self, Workspace};
 use suspend_data::Package;
 
@@ -170,7 +170,7 @@ impl Storage {
         let mut workspace = workspace.clone();
         workspace.write_shared_drafts(run);
         let mut live = run.live().clone();
-        finish_instant(&mut live);
+        live.finish_instant();
 
         let share = Share { view, ..run.to_backup_share(&live) };
         let mut attachments = Attachments::of(run, self.annotations.clone(), &share.log);

@@ -99,6 +99,13 @@ impl Cluster {
         self.run_until(self.now + span);
     }
 
+    /// Processes the remaining events of the current time, between which a time slice can end.
+    ///
+    /// A replay processes them before an input of that time, and before it ends, so a live run has to as well.
+    pub fn finish_instant(&mut self) {
+        self.run_until(self.now);
+    }
+
     /// Like [`Cluster::run_until`], but the [`meter`] can't stop it, because the caller waits for a
     /// response. The request's timeout bounds the work.
     pub(crate) fn wait_until(&mut self, until: Instant) {

@@ -4,6 +4,7 @@
 mod addon_assumptions;
 mod batch;
 mod causes;
+mod certificates;
 mod clients;
 mod dry_run;
 mod exchanges;

@@ -24,7 +24,7 @@ pub fn worker_manifest() -> PathBuf {
     process::target_dir().join("worker.json")
 }
 
-/// The variable in which `web/tools/scene-visit.js` gets the path of the `handle-command` program.
+/// The environment variable in which `web/tools/scene-visit.js` gets the path of the `handle-command` program.
 pub const HANDLE_COMMAND_VARIABLE: &str = "ORRERY_HANDLE_COMMAND";
 
 /// Builds the `handle-command` program, and returns its path.

@@ -7,7 +7,7 @@ use protocol::Micros;
 use scenario::{LessonProgress, Origin, Share};
 use serde::{Deserialize, Serialize};
 
-use super::{BranchState, LoadingBranch, Run, StartError, finish_instant};
+use super::{BranchState, LoadingBranch, Run, StartError};
 use crate::observe::actions::UserAction;
 use crate::observe::feed::{instant, micros};
 use crate::outbox::Outbox;
@@ -196,7 +196,7 @@ impl SavedBranches {
 impl BranchLog {
     fn of(cluster: &Cluster, state: &BranchState) -> BranchLog {
         let mut cluster = cluster.clone();
-        finish_instant(&mut cluster);
+        cluster.finish_instant();
 
         let session = state.session.as_ref().or_else(|| state.lesson(cluster.now()));
         BranchLog {

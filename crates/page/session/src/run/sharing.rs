@@ -8,7 +8,7 @@ use i18n::t;
 use protocol::Moment;
 use scenario::{LessonSession, Report, Share};
 
-use super::{QuestionThread, Run, StartError, finish_instant};
+use super::{QuestionThread, Run, StartError};
 use crate::observe::feed::micros;
 
 impl Run {
@@ -56,7 +56,7 @@ impl Run {
         // Copy the cluster only if it has events left at this instant.
         let mut cluster = Cow::Borrowed(self.live());
         if cluster.next_event().is_some_and(|next| next <= cluster.now()) {
-            finish_instant(cluster.to_mut());
+            cluster.to_mut().finish_instant();
         }
 
         let mut share = self.share_at(&cluster);

@@ -9,7 +9,7 @@ use api::core::v1::Pod;
 use api::{Kind as _, Object};
 use apiserver::ApiServer;
 use apiserver::bootstrap::ADDRESS;
-use base::{BTreeMap, Duration, Instant, Str, lit};
+use base::{BTreeMap, Duration, Instant, Str};
 use client::Component as _;
 use kube_proxy::Proxy;
 use network::dns::{self, Question};
@@ -20,6 +20,7 @@ use network::{
 use nodejs::Handler;
 use terminal::workstation;
 
+use super::certificates::{api_server_certificate, public_certificate, self_signed_certificate};
 use super::system_pods::{SystemPod, SystemPods};
 use crate::local_engine;
 use crate::node::KUBELET_HEALTH_PORT;
@@ -34,8 +35,6 @@ const INGRESS_REQUEST_COST: Duration = Duration::micros(200);
 const DNS_PORT: u16 = 53;
 /// The API server's port on the control plane host.
 pub(super) const API_PORT: u16 = 6443;
-/// The validity period of the certificates issued by the cluster CA at startup.
-const CERTIFICATE_VALIDITY: Duration = Duration::secs(365 * 24 * 3600);
 
 const OWN_NODE_ASSUMPTION: &str = "This Pod connected to its own node, although no egress rule allows \
     that. The simulator always lets a Pod reach its node, but network plugins such as Calico and Cilium don't.";
@@ -650,61 +649,5 @@ fn dry_run_reply(handler: &Handler, is_local_client: bool, payload: &Payload) ->
         Payload::Connect => Reply::Respond { after: Duration::ZERO, response: Response::Connected },
         // A dry run never waits, so it needs no socket.
         _ => Reply::Pending(0),
-    }
-}
-
-/// Returns the API server's serving certificate.
-fn api_server_certificate(service: core::net::Ipv4Addr) -> Certificate {
-    let names = ["kubernetes", "kubernetes.default", "kubernetes.default.svc"].map(Str::from);
-    let full =
-        [lit!("kubernetes.default.svc.cluster.local"), service.to_string().into(), lit!(ADDRESS)];
-    Certificate {
-        subject: lit!("CN = kube-apiserver"),
-        issuer: lit!("CN = kubernetes"),
-        names: names.into_iter().chain(full).collect(),
-        not_before: Instant::START,
-        not_after: Instant::START + CERTIFICATE_VALIDITY,
-        chain: Vec::new(),
-        trusted: false,
-        is_invented: false,
-    }
-}
-
-/// Returns a self-signed certificate, as used by servers in Pods.
-fn self_signed_certificate(name: Str, now: Instant) -> Certificate {
-    let subject = Str::from(format!("CN = {name}"));
-    Certificate {
-        issuer: subject.clone(),
-        subject,
-        chain: Vec::new(),
-        trusted: false,
-        is_invented: true,
-        ..public_certificate(name, now)
-    }
-}
-
-/// Returns a currently valid, publicly trusted certificate for an external host.
-fn public_certificate(name: Str, now: Instant) -> Certificate {
-    let month = Duration::secs(30 * 24 * 3600);
-    let not_before = Instant(now.0 - now.0.rem_euclid(month.0));
-    let authority = Certificate {
-        subject: lit!("C = US, O = Let's Encrypt, CN = R12"),
-        issuer: lit!("C = US, O = Internet Security Research Group, CN = ISRG Root X1"),
-        names: Vec::new(),
-        not_before,
-        not_after: not_before + month * 36,
-        chain: Vec::new(),
-        trusted: true,
-        is_invented: false,
-    };
-    Certificate {
-        subject: format!("CN = {name}").into(),
-        issuer: authority.subject.clone(),
-        names: vec![name],
-        not_before,
-        not_after: not_before + month * 3,
-        chain: vec![authority],
-        trusted: true,
-        is_invented: false,
     }
 }

@@ -129,8 +129,10 @@ impl ApiAccess for Cluster {
     }
 
     fn send_api_request(&mut self, request: &ApiRequest<'_>) -> Result<Response, ParkedId> {
-        if self.api_server_state() == ApiServerState::WithoutEtcd {
-            let mut response = kubectl_response(crate::quorum::timed_out());
+        if self.api_server_state() == ApiServerState::WithoutEtcd
+            && let Some(timeout) = self.outage_response()
+        {
+            let mut response = kubectl_response(timeout);
             response.headers.push(("warning".into(), WITHOUT_ETCD_WARNING.into()));
             return Ok(response);
         }
