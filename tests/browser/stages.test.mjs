@@ -97,10 +97,13 @@ test("the answer marks the right choice and the pick, and explains each choice",
 });
 
 test("a short timeline leaves out the labels that it would have to cut", async () => {
-  const { page } = await open("#scene/namespace/4", { width: 1280, height: 720 });
+  const { page, context } = await open("#scene/namespace/4");
   await advanceUntil(page, page.locator(".present-last", { hasText: "scaled" }));
-  await page.locator(".deed b").first().waitFor({ state: "attached" });
+  const [notes] = await Promise.all([context.waitForEvent("page"), page.keyboard.press("s")]);
+  await notes.setViewportSize({ width: 480, height: 720 });
+  await notes.locator(".deed b").first().waitFor({ state: "attached" });
 
   const isCut = (/** @type {Element} */ word) => word.clientWidth > 0 && word.scrollWidth > word.clientWidth;
-  for (const word of await page.locator(".deed b > span:first-child").all()) assert.equal(await word.evaluate(isCut), false);
+  for (const word of await notes.locator(".deed b > span:first-child").all()) assert.equal(await word.evaluate(isCut), false);
+  await notes.close();
 });
