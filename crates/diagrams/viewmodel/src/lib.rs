@@ -25,6 +25,7 @@ mod item;
 mod logs;
 mod memory;
 mod messages;
+mod old_paths;
 mod order;
 mod pod_lifecycles;
 mod probes;
@@ -59,13 +60,14 @@ pub use inspect::{
 pub use item::{
     DEFINED, component_key, key_of, kind_of, parse_component_key, reference, subject_of,
 };
+pub use old_paths::*;
 pub use pod_lifecycles::LifecycleEvent;
 pub use probes::{Probe, Probed};
 pub use problems::ObjectProblem;
 pub use resources::{Column, TableSource};
 pub use status::pod_state;
 pub use story::{ChangeTracker, of_request};
-pub use trace::{bare, trace};
+pub use trace::{rule_without_comment, trace};
 pub use views::{HistorySnapshot, Views};
 
 i18n::catalog!(

@@ -68,9 +68,9 @@ pub struct Termination {
     /// The time at which its IP address was released.
     pub gone: Option<Instant>,
     /// The time and revision at which it stopped being a ready endpoint.
-    pub off: Option<(Instant, i64)>,
+    pub endpoint_removed: Option<(Instant, i64)>,
     /// The time at which each node stopped routing to it.
-    pub known: BTreeMap<Str, Instant>,
+    pub rules_updated: BTreeMap<Str, Instant>,
 }
 
 impl Termination {
@@ -78,7 +78,7 @@ impl Termination {
     /// their rules, or until `now` if it is still listening.
     pub fn took(&self, now: Instant) -> Duration {
         let closed = self.closed.or(self.gone).unwrap_or(now);
-        self.known.values().copied().fold(closed, Instant::max).since(self.deleted.0)
+        self.rules_updated.values().copied().fold(closed, Instant::max).since(self.deleted.0)
     }
 }
 
@@ -106,7 +106,7 @@ pub struct PodLifecycles {
     /// Successful and failed requests are stored separately, so that successes never evict
     /// failures.
     answered: VecDeque<Asked>,
-    lost: VecDeque<Asked>,
+    failed: VecDeque<Asked>,
     /// The times of the first and last request from each node to each Service.
     clients: BTreeMap<(Str, Key), (Instant, Instant)>,
 }
@@ -116,7 +116,7 @@ impl PodLifecycles {
     pub fn until(mut self, now: Instant) -> PodLifecycles {
         self.starts.until(now);
         self.terminations.retain(|termination| termination.deleted.0 <= now);
-        for all in [&mut self.answered, &mut self.lost] {
+        for all in [&mut self.answered, &mut self.failed] {
             all.retain(|asked| asked.at <= now);
         }
         self
@@ -144,12 +144,14 @@ impl PodLifecycles {
 
         if let Some(old) = before.and_then(Object::get::<EndpointSlice>) {
             let new = after.and_then(Object::get::<EndpointSlice>);
-            for termination in
-                self.terminations.iter_mut().filter(|termination| termination.off.is_none())
+            for termination in self
+                .terminations
+                .iter_mut()
+                .filter(|termination| termination.endpoint_removed.is_none())
             {
                 let Some(ip) = termination.ip.map(|ip| ip.to_string()) else { continue };
                 if is_ready(old, &ip) && !new.is_some_and(|new| is_ready(new, &ip)) {
-                    termination.off = Some((at, revision));
+                    termination.endpoint_removed = Some((at, revision));
                 }
             }
         }
@@ -167,8 +169,8 @@ impl PodLifecycles {
             asked: None,
             closed: None,
             gone: None,
-            off: None,
-            known: BTreeMap::new(),
+            endpoint_removed: None,
+            rules_updated: BTreeMap::new(),
         });
     }
 
@@ -207,7 +209,7 @@ impl PodLifecycles {
             *last = at;
         }
 
-        let all = if answered { &mut self.answered } else { &mut self.lost };
+        let all = if answered { &mut self.answered } else { &mut self.failed };
         if all.len() == REQUESTS_MAX {
             all.pop_front();
         }
@@ -223,7 +225,7 @@ impl PodLifecycles {
         {
             self.terminations.pop_front();
         }
-        for requests in [&mut self.answered, &mut self.lost] {
+        for requests in [&mut self.answered, &mut self.failed] {
             while requests.front().is_some_and(|asked| is_expired(asked.at)) {
                 requests.pop_front();
             }
@@ -235,19 +237,19 @@ impl PodLifecycles {
         }
 
         let is_recent = |termination: &&mut Termination| {
-            now.since(termination.deleted.0) < POLLED_FOR && termination.off.is_some()
+            now.since(termination.deleted.0) < POLLED_FOR && termination.endpoint_removed.is_some()
         };
         for termination in self.terminations.iter_mut().rev().filter(is_recent).take(FOLLOWED_MAX) {
             let Some(ip) = termination.ip else { continue };
             let clients: Vec<(Str, Key)> =
                 clients_of(&self.clients, termination).cloned().collect();
             for (node, service) in clients {
-                if !termination.known.contains_key(&node)
+                if !termination.rules_updated.contains_key(&node)
                     && let Some(to) = world.get::<Service>(&service).and_then(address)
                     && let Some(at) = facts.endpoint_removed_at(&node, to, ip)
                     && at <= now
                 {
-                    termination.known.insert(node, at);
+                    termination.rules_updated.insert(node, at);
                 }
             }
         }
@@ -259,13 +261,13 @@ impl PodLifecycles {
     }
 
     /// Returns the successful requests, then the failed ones, each oldest first.
-    pub fn asked(&self) -> impl Iterator<Item = &Asked> {
-        self.answered.iter().chain(&self.lost)
+    pub fn requests(&self) -> impl Iterator<Item = &Asked> {
+        self.answered.iter().chain(&self.failed)
     }
 
     /// Returns the failed requests, oldest first.
-    pub fn lost(&self) -> impl Iterator<Item = &Asked> {
-        self.lost.iter()
+    pub fn failed_requests(&self) -> impl Iterator<Item = &Asked> {
+        self.failed.iter()
     }
 
     /// Returns the nodes whose Pods sent requests to a Service around the time of a termination.

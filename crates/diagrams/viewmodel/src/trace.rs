@@ -92,14 +92,14 @@ fn passed_if(has_passed: bool) -> Outcome {
 fn rules_of(kind: &HopKind) -> Vec<String> {
     let HopKind::Tables { passage, .. } = kind else { return Vec::new() };
     let rules = passage.steps.iter().map(|step| {
-        let rule = format!("-A {} {}", step.chain, bare(&step.rule.to_string()));
+        let rule = format!("-A {} {}", step.chain, rule_without_comment(&step.rule.to_string()));
         if step.matched { rule } else { t!("trace-hop-random-miss", rule) }
     });
     rules.collect()
 }
 
 /// Removes the `-m comment` match from an iptables rule.
-pub fn bare(rule: &str) -> String {
+pub fn rule_without_comment(rule: &str) -> String {
     const COMMENT: &str = "-m comment --comment \"";
     let without = rule.split_once(COMMENT).and_then(|(before, comment)| {
         let (_, after) = comment.split_once('"')?;

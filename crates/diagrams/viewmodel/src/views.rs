@@ -155,7 +155,7 @@ impl Views {
     }
 
     /// Records a network request sent by an external client.
-    pub fn visit(&mut self, now: Instant, trace: &Trace) {
+    pub fn external_request(&mut self, now: Instant, trace: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, None, trace);
         if let Some(open) = find(&mut self.open, View::Service)
@@ -178,7 +178,7 @@ impl Views {
     }
 
     /// Records a Pod termination step reported by the container runtime.
-    pub fn passes(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
+    pub fn termination_step(&mut self, at: Instant, pod: &Key, what: LifecycleEvent) {
         self.pod_lifecycles.note_event(at, pod, what);
     }
 
@@ -204,7 +204,7 @@ impl Views {
     }
 
     /// Advances the virtual time.
-    pub fn pass(&mut self, now: Instant) {
+    pub fn advance_to(&mut self, now: Instant) {
         self.now = self.now.max(now);
     }
 
@@ -215,7 +215,7 @@ impl Views {
         self.refresh(View::PodTimeline);
     }
 
-    /// Returns a snapshot of the recorded history, to be passed to [`Views::turn`].
+    /// Returns a snapshot of the recorded history, to be passed to [`Views::jump_to`].
     pub fn memory(&self) -> HistorySnapshot {
         HistorySnapshot {
             memory: self.world.memory.clone(),
@@ -226,7 +226,7 @@ impl Views {
 
     /// Jumps to the cluster's state at another time. Changed items are updated in place, without
     /// activity log entries. `lists` holds all objects of each watched kind.
-    pub fn turn(
+    pub fn jump_to(
         &mut self,
         now: Instant,
         lists: Vec<(&'static str, Vec<Object>)>,

@@ -146,7 +146,7 @@ fn a_deployment_brings_its_sets_and_pods_and_nothing_else() {
         "a deleted Pod stays for a moment, but no longer counts"
     );
 
-    views.pass(Instant::START + base::Duration::secs(60));
+    views.advance_to(Instant::START + base::Duration::secs(60));
     assert_eq!(ops(&views.frame(&NoFacts).0, View::Deployment), ["-pod/default/web-abc-x7k2p"]);
 }
 

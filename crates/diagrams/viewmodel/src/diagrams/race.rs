@@ -74,11 +74,11 @@ fn story(
         Some(batch) if cx.pod_lifecycles.stretch.is_some() => {
             !has_failures && start.took(cx.now) > batch.chosen.took(cx.now)
         }
-        Some(batch) if cx.about.kind == "Pod" => start.made > batch.chosen.deleted.0,
+        Some(batch) if cx.about.kind == "Pod" => start.created > batch.chosen.deleted.0,
         Some(batch) if requests.is_empty() => {
             start.end(cx.now) + BATCH_GAP > batch.chosen.deleted.0
         }
-        Some(batch) => start.made > batch.within.end + BATCH_GAP,
+        Some(batch) => start.created > batch.within.end + BATCH_GAP,
     });
     match slowest {
         Some((start, total)) => Some(start::draw(cx, start, total)),

@@ -34,7 +34,7 @@ pub enum Wait {
     /// The removal of its scheduling gates.
     Gate,
     /// A suitable node: the Pod is unschedulable.
-    Room,
+    SuitableNode,
     /// A volume for its PVC.
     Disk,
     /// The kubelet to create its sandbox.
@@ -70,11 +70,11 @@ pub struct Start {
     /// The latest state of the Pod during startup.
     pub pod: Arc<Pod>,
     /// The creation time.
-    pub made: Instant,
+    pub created: Instant,
     /// The revision that created the Pod.
     pub revision: i64,
     /// The time at which startup ended, and whether the Pod was then ready or had succeeded.
-    pub over: Option<(Instant, bool)>,
+    pub ended: Option<(Instant, bool)>,
     /// The time at which the Pod first became a ready endpoint, and the Service's name.
     pub listed: Option<(Instant, Str)>,
     /// The waits with the times at which they began, in order.
@@ -84,12 +84,12 @@ pub struct Start {
 impl Start {
     /// Returns the end time, or `now` if startup is in progress.
     pub fn end(&self, now: Instant) -> Instant {
-        self.over.map_or(now, |(at, _)| at)
+        self.ended.map_or(now, |(at, _)| at)
     }
 
     /// Returns the duration of the startup so far.
     pub fn took(&self, now: Instant) -> Duration {
-        self.end(now).since(self.made)
+        self.end(now).since(self.created)
     }
 
     /// Returns the waits with their time ranges, in order and without gaps.
@@ -115,7 +115,7 @@ impl Start {
     }
 
     fn begin(&mut self, at: Instant, step: Step) {
-        if self.over.is_none_or(|(over, _)| at <= over) {
+        if self.ended.is_none_or(|(end, _)| at <= end) {
             self.begun.truncate(WAITS_MAX - 1);
             let place = self.begun.partition_point(|(other, _)| *other <= at);
             self.begun.insert(place, (at, step));
@@ -137,9 +137,9 @@ impl Starts {
     pub fn until(&mut self, now: Instant) {
         self.0.retain(|_, start| {
             start.begun.retain(|(at, _)| *at <= now);
-            start.over.take_if(|(at, _)| *at > now);
+            start.ended.take_if(|(at, _)| *at > now);
             start.listed.take_if(|(at, _)| *at > now);
-            start.made <= now
+            start.created <= now
         });
     }
 
@@ -163,27 +163,27 @@ impl Starts {
         }
     }
 
-    fn note_new_pod(&mut self, made: Instant, revision: i64, pod: Arc<Pod>) {
+    fn note_new_pod(&mut self, created: Instant, revision: i64, pod: Arc<Pod>) {
         // Skip mirror Pods and Pods that were already running: their startup was not observed.
         let is_mirror = pod.metadata.owner_references.iter().any(|owner| owner.kind == "Node");
         if pod.status.start_time.is_none() && !is_mirror {
-            let begun = waits_for(&pod).map(|step| (made, step)).into_iter().collect();
+            let begun = waits_for(&pod).map(|step| (created, step)).into_iter().collect();
             let uid = pod.metadata.uid.clone();
-            self.0.insert(uid, Start { pod, made, revision, over: None, listed: None, begun });
+            self.0.insert(uid, Start { pod, created, revision, ended: None, listed: None, begun });
         }
     }
 
     fn note_pod_change(&mut self, at: Instant, old: &Pod, new: Option<Arc<Pod>>) {
         let start = self.0.get_mut(&old.metadata.uid);
-        let Some(start) = start.filter(|start| start.over.is_none()) else { return };
+        let Some(start) = start.filter(|start| start.ended.is_none()) else { return };
         let Some(pod) = new else {
-            start.over = Some((at, false));
+            start.ended = Some((at, false));
             return;
         };
 
         let has_succeeded = pod.status.phase == "Succeeded" || pod.is_ready();
         if has_succeeded || !pod.is_active() {
-            start.over = Some((at, has_succeeded));
+            start.ended = Some((at, has_succeeded));
         } else if let Some(step) = waits_for(&pod)
             && waits_for(old).as_ref() != Some(&step)
         {
@@ -197,8 +197,8 @@ impl Starts {
         let ready = slice.endpoints.iter().filter(|endpoint| endpoint.is_ready());
         for pod in ready.filter_map(|endpoint| endpoint.target_ref.as_ref()) {
             if let Some(start) = self.0.get_mut(&pod.uid)
-                && start.over.is_some_and(|(over, has_succeeded)| {
-                    has_succeeded && at.since(over) < LISTED_WITHIN
+                && start.ended.is_some_and(|(end, has_succeeded)| {
+                    has_succeeded && at.since(end) < LISTED_WITHIN
                 })
             {
                 start.listed.get_or_insert_with(|| (at, service.clone()));
@@ -292,7 +292,7 @@ fn scheduling_wait(pod: &Pod) -> Wait {
     }
     match pod.status.conditions.iter().find(|condition| condition.reason == "Unschedulable") {
         Some(condition) if messages::waits_for_claim(&condition.message) => Wait::Disk,
-        Some(_) => Wait::Room,
+        Some(_) => Wait::SuitableNode,
         None => Wait::Scheduler,
     }
 }

@@ -102,7 +102,7 @@ impl RecentRequests {
 
         match sender(&from).split_once('/') {
             Some((namespace, pod)) => views.request(at, &api::Key::new(namespace, pod), &trace),
-            None if sender(&from).is_empty() => views.visit(at, &trace),
+            None if sender(&from).is_empty() => views.external_request(at, &trace),
             None => {}
         }
         trace.each_upstream(&mut |server, call| {

@@ -118,7 +118,7 @@ impl Feed {
             list.map(|list| list.items).unwrap_or_default()
         };
         let lists = kinds.map(|kind| (kind.kind, list(kind))).collect();
-        views.turn(cluster.now(), lists, memory);
+        views.jump_to(cluster.now(), lists, memory);
         views.set_infra(infra(cluster));
         self.revision = cluster.server().revision();
     }
@@ -131,7 +131,7 @@ impl Feed {
         drain_requests(cluster, views);
         drain_pod_events(cluster, views);
 
-        views.pass(cluster.now());
+        views.advance_to(cluster.now());
         views.set_infra(infra(cluster));
         self.update_rules(cluster, views);
     }
@@ -212,7 +212,7 @@ fn drain_requests(cluster: &mut Cluster, views: &mut Views) {
             Some((namespace, name)) => {
                 views.request(request.at, &Key::new(namespace, name), &request.trace);
             }
-            None => views.visit(request.at, &request.trace),
+            None => views.external_request(request.at, &request.trace),
         }
     }
 }
@@ -221,14 +221,16 @@ fn drain_requests(cluster: &mut Cluster, views: &mut Views) {
 fn drain_pod_events(cluster: &mut Cluster, views: &mut Views) {
     for event in cluster.take_pod_events() {
         let pod = Key::new(event.pod.0, event.pod.1);
-        match event.what {
-            LifecycleEvent::Asked => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Asked),
-            LifecycleEvent::Closed => {
-                views.passes(event.at, &pod, viewmodel::LifecycleEvent::Closed)
+        let step = match event.what {
+            LifecycleEvent::Asked => viewmodel::LifecycleEvent::Asked,
+            LifecycleEvent::Closed => viewmodel::LifecycleEvent::Closed,
+            LifecycleEvent::Gone => viewmodel::LifecycleEvent::Gone,
+            LifecycleEvent::Probed(result) => {
+                views.probed(event.at, &pod, &probed(result));
+                continue;
             }
-            LifecycleEvent::Gone => views.passes(event.at, &pod, viewmodel::LifecycleEvent::Gone),
-            LifecycleEvent::Probed(result) => views.probed(event.at, &pod, &probed(result)),
-        }
+        };
+        views.termination_step(event.at, &pod, step);
     }
 }
 
@@ -251,7 +253,7 @@ fn rules_about(service: &Key, saved: &str) -> Vec<String> {
         line.starts_with("-A") && rest.is_some_and(|rest| rest.starts_with(['"', ':', ' ']))
     };
     let lines = saved.lines().filter(about);
-    lines.take(RULES_MAX).map(viewmodel::bare).collect()
+    lines.take(RULES_MAX).map(viewmodel::rule_without_comment).collect()
 }
 
 /// Returns the newest API version of a kind.
@@ -365,8 +367,8 @@ pub fn instant(at: u64) -> Instant {
 
 /// Returns the total and failed counts of the requests from Pods and from outside the cluster.
 pub fn request_counts(cluster: &Cluster) -> protocol::Requests {
-    let (all, lost) = cluster.asked();
-    protocol::Requests { all, lost }
+    let (total, failed) = cluster.asked();
+    protocol::Requests { all: total, lost: failed }
 }
 
 #[cfg(test)]

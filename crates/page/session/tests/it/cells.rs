@@ -68,7 +68,7 @@ impl Diagram {
             ..Subscription::new(View::AllNodes, focus)
         }]);
         self.now += Duration::secs(1);
-        self.views.pass(self.now);
+        self.views.advance_to(self.now);
         self.views.frame(&NoFacts).0.iter().for_each(|frame| self.board.apply(frame));
         let shades = self.board.grid.shades.iter().filter(|shade| shade.number > 0);
         let shades: Vec<String> =

@@ -48,7 +48,7 @@ pub(super) fn requests_to<'a>(
 ) -> Vec<&'a Asked> {
     let Some(key) = service.map(|service| Key::of(&service.metadata)) else { return Vec::new() };
     cx.pod_lifecycles
-        .asked()
+        .requests()
         .filter(|asked| within.contains(&asked.at) && asked.service == key)
         .collect()
 }
@@ -180,8 +180,11 @@ impl<'a> Batch<'a> {
 
         let since = stretch.map_or(all.first()?.deleted.0, |stretch| stretch.start);
         let mut failures = BTreeMap::<IpAddr, usize>::new();
-        for to in
-            cx.pod_lifecycles.lost().filter(|asked| asked.at >= since).filter_map(|asked| asked.to)
+        for to in cx
+            .pod_lifecycles
+            .failed_requests()
+            .filter(|asked| asked.at >= since)
+            .filter_map(|asked| asked.to)
         {
             *failures.entry(to).or_default() += 1;
         }
@@ -201,10 +204,11 @@ impl<'a> Batch<'a> {
         });
         let nodes = service.map(nodes).unwrap_or_default().into_iter();
         let mut nodes: Vec<_> =
-            nodes.map(|node| (node.clone(), chosen.known.get(&node).copied())).collect();
-        base::sort::by_key(&mut nodes, |(_, known)| (known.is_none(), *known));
+            nodes.map(|node| (node.clone(), chosen.rules_updated.get(&node).copied())).collect();
+        base::sort::by_key(&mut nodes, |(_, updated_at)| (updated_at.is_none(), *updated_at));
 
-        let steps = nodes.iter().map(|(_, known)| *known).chain([chosen.closed.or(chosen.gone)]);
+        let steps =
+            nodes.iter().map(|(_, updated_at)| *updated_at).chain([chosen.closed.or(chosen.gone)]);
         let end = steps.map(|at| at.unwrap_or(cx.now)).max().unwrap_or(cx.now);
         let from = chosen.deleted.0 - MARGIN_BEFORE;
         let within =
@@ -215,7 +219,7 @@ impl<'a> Batch<'a> {
     /// Returns the time at which the last node stopped routing to the Pod, or `None` if one still
     /// does.
     fn rules_updated(&self) -> Option<Instant> {
-        self.nodes.last().and_then(|(_, known)| *known)
+        self.nodes.last().and_then(|(_, updated_at)| *updated_at)
     }
 }
 
@@ -296,7 +300,7 @@ fn lanes(cx: &DiagramContext<'_>, head: &str, batch: &Batch<'_>) -> Vec<Item> {
 
     let mut endpoints =
         lane(Kind::ControllerManager, "kube-controller-manager", "", "EndpointSlice");
-    if let Some((at, revision)) = termination.off {
+    if let Some((at, revision)) = termination.endpoint_removed {
         let word = match batch.nodes.len() {
             0 => t!("pod-timeline-endpoint-removed"),
             _ => t!("pod-timeline-endpoint-removed-lag"),
@@ -320,13 +324,13 @@ fn proxies(head: &str, from: Instant, batch: &Batch<'_>) -> Vec<Item> {
     let has_hidden = all.len() > 2;
     let last = if all.len() > 1 { all.last() } else { None };
     let shown = all.first().into_iter().chain(last);
-    let items = shown.enumerate().map(|(index, (node, known))| {
+    let items = shown.enumerate().map(|(index, (node, updated_at))| {
         let mut item = Item {
             parent: Some(head.to_owned()),
             name: node.to_string(),
             ..plain(&component_key("kube-proxy", node), Kind::KubeProxy, "kube-proxy")
         };
-        if has_hidden && known.is_some() {
+        if has_hidden && updated_at.is_some() {
             item.state.note = if index == 0 {
                 t!("pod-timeline-first-node")
             } else {
@@ -334,9 +338,14 @@ fn proxies(head: &str, from: Instant, batch: &Batch<'_>) -> Vec<Item> {
             }
             .into();
         }
-        item.spans.push(span(from, *known, StatusIcon::NotReady, t!("pod-timeline-old-rules")));
+        item.spans.push(span(
+            from,
+            *updated_at,
+            StatusIcon::NotReady,
+            t!("pod-timeline-old-rules"),
+        ));
         item.spans.extend(
-            known.map(|at| span(at, None, StatusIcon::Ready, t!("pod-timeline-new-rules"))),
+            updated_at.map(|at| span(at, None, StatusIcon::Ready, t!("pod-timeline-new-rules"))),
         );
         item
     });

@@ -38,17 +38,17 @@ pub(super) fn slowest<'a>(
     let stretch = cx.pod_lifecycles.stretch.as_ref();
     let is_candidate = |start: &&Start| {
         let in_time = match stretch {
-            Some(stretch) => start.made < stretch.end && start.end(now) >= stretch.start,
+            Some(stretch) => start.created < stretch.end && start.end(now) >= stretch.start,
             None => cx.about.kind == "Pod" || now.since(start.end(now)) <= KEPT,
         };
-        in_time && among(&start.pod) && (start.over.is_some() || present(cx, start).is_some())
+        in_time && among(&start.pod) && (start.ended.is_some() || present(cx, start).is_some())
     };
     let mut all: Vec<&Start> = cx.pod_lifecycles.starts.all().filter(is_candidate).collect();
 
     // Ignore a Pod that has been stuck for a long time, so that it doesn't hide newer ones.
-    let newest = all.iter().map(|start| start.made).max()?;
+    let newest = all.iter().map(|start| start.created).max()?;
     let first = stretch.map_or(newest, |stretch| stretch.start.min(newest)) - BATCH_GAP;
-    all.retain(|start| start.made >= first || (stretch.is_some() && start.over.is_some()));
+    all.retain(|start| start.created >= first || (stretch.is_some() && start.ended.is_some()));
     let slowest = all.iter().max_by_key(|start| (start.took(now), -start.revision))?;
     Some((slowest, all.len()))
 }
@@ -71,7 +71,7 @@ pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, total: usize) -> Diag
     let creation = cx.facts.write(start.revision).filter(|write| write.verb == "create");
     let creator = creation.map(|write| writer(&write.actor));
     let (actor, detail) = creator.unwrap_or((t!("pod-timeline-api-server").into(), ""));
-    add(&mut items, &actor, detail, moment(start.made, t!("pod-timeline-creates")));
+    add(&mut items, &actor, detail, moment(start.created, t!("pod-timeline-creates")));
 
     for lane in &lanes {
         let (wait, name) = lane.step;
@@ -106,14 +106,14 @@ pub(super) fn draw(cx: &DiagramContext<'_>, start: &Start, total: usize) -> Diag
 fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, total: usize) -> Item {
     let end = start.end(cx.now);
     let last = start.listed.as_ref().map_or(end, |(at, _)| *at);
-    let length = (last.since(start.made).as_secs_f64() * AXIS_STRETCH).ceil().max(1.0) as u64;
+    let length = (last.since(start.created).as_secs_f64() * AXIS_STRETCH).ceil().max(1.0) as u64;
     // While startup is in progress, round up to a power of two so that the scale rarely changes.
-    let length = if start.over.is_some() {
+    let length = if start.ended.is_some() {
         length
     } else {
         length.next_power_of_two().max(RUNNING_AXIS_SECS_MIN)
     };
-    let within = start.made..start.made + Duration::secs(length as i64);
+    let within = start.created..start.created + Duration::secs(length as i64);
 
     let mut head = Item { model: axis(&within, cx.now.min(within.end), ""), ..of_pod(pod) };
     if present(cx, start).is_none() {
@@ -123,12 +123,12 @@ fn head(cx: &DiagramContext<'_>, start: &Start, pod: &Pod, total: usize) -> Item
     head.state.note =
         if total == 1 { String::new() } else { t!("pod-timeline-slowest", of = total) };
     head.spans.push(span(
-        start.made,
+        start.created,
         Some(end),
         StatusIcon::Creating,
         t!("pod-timeline-not-ready"),
     ));
-    if let Some((at, has_started)) = start.over {
+    if let Some((at, has_started)) = start.ended {
         let (mark, word) = if !has_started {
             (StatusIcon::Failed, t!("pod-timeline-ended"))
         } else if start.pod.status.phase == "Succeeded" {
@@ -199,7 +199,7 @@ fn lane_labels(wait: Wait, pod: &Pod) -> (&'static str, &'static str) {
     match wait {
         Wait::Scheduler => (scheduler, t!("pod-timeline-scheduling")),
         Wait::Gate => (gate, "SchedulingGated"),
-        Wait::Room => (scheduler, "Unschedulable"),
+        Wait::SuitableNode => (scheduler, "Unschedulable"),
         Wait::Disk => (volume, t!("pod-timeline-binding")),
         Wait::Kubelet => ("kubelet", t!("pod-timeline-admitting")),
         Wait::Mount => (volume, t!("pod-timeline-mounting")),
@@ -231,7 +231,7 @@ fn wait_cause(wait: Wait) -> &'static str {
     match wait {
         Wait::Scheduler => "scheduler",
         Wait::Gate => "gate",
-        Wait::Room => "node",
+        Wait::SuitableNode => "node",
         Wait::Disk => "pvc",
         Wait::Kubelet => "kubelet",
         Wait::Mount => "mount",
@@ -249,14 +249,14 @@ fn wait_cause(wait: Wait) -> &'static str {
 
 /// Returns whether a wait is an error rather than a normal startup phase.
 fn is_trouble(wait: Wait) -> bool {
-    matches!(wait, Wait::Room | Wait::NoImage | Wait::Settings | Wait::Crash)
+    matches!(wait, Wait::SuitableNode | Wait::NoImage | Wait::Settings | Wait::Crash)
 }
 
 /// Summarizes the startup's duration and its longest wait.
 fn answer(cx: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) -> Answer {
     let pod = short_name(&start.pod);
     let took = seconds(start.took(cx.now));
-    let state = match start.over {
+    let state = match start.ended {
         Some((_, true)) => "started",
         Some((_, false)) => "ended",
         None => "starting",
@@ -265,7 +265,7 @@ fn answer(cx: &DiagramContext<'_>, start: &Start, longest: Option<&Lane<'_>>) ->
     let waited = seconds(longest.map_or(Duration::ZERO, |lane| lane.took));
     let text = t!("summary-timeline-start", pod, state, took, cause, waited);
 
-    match start.over {
+    match start.ended {
         Some((_, true)) => Answer {
             help: end::end_one(cx).into_iter().collect(),
             ..marked(StatusIcon::Ready, text)
