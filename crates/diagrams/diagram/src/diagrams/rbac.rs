@@ -61,7 +61,27 @@ const HEADER_GAP: f64 = 10.0;
 const TITLE_INDENT: f64 = 12.0;
 const BINDING_PADDING: f64 = 9.0;
 const CELL_MARGIN: f64 = 4.0;
+/// The gap between the bindings and the first column.
+const BINDINGS_GAP: f64 = GAP + 2.0;
+/// The gap between a binding's role and its knob.
+const KNOB_GAP: f64 = 4.0;
+/// How far a column's title is below the middle of the title row.
+const TITLE_DROP: f64 = 1.0;
+/// The end of an arrow, which the binding's name leaves free.
+const ARROW_TIP_W: f64 = 8.0;
+
+/// The space on each side of a column's title, and of an access level that lists its resources.
+const TEXT_PADDING: f64 = 3.0;
+/// The space that an access level's lower line needs on each side for the larger font, and at least.
+const LARGE_LEVEL_PADDING: f64 = 5.0;
+const LEVEL_PADDING_MIN: f64 = 1.0;
+
+/// How far a denial's cross is to the left of the cell's center, and its knob to the right.
+const CROSS_SHIFT: f64 = 16.0;
+const KNOB_SHIFT: f64 = 14.0;
+/// In a narrow cell, the cross is in the top left corner, and the knob is closer to the center.
 const CORNER_CROSS_INSET: f64 = 7.0;
+const NARROW_KNOB_SHIFT: f64 = 4.0;
 
 /// The columns of the table.
 struct Columns<'a> {
@@ -91,10 +111,7 @@ pub fn layout(board: &Board, size: Size) -> Scene {
     let columns = Columns::of(&names, body);
     columns.draw(scene.painter(), &table);
 
-    let all_rows = body.below(body.y + TITLE_H);
-    let all_rows =
-        Area { h: (all_rows.h - GAP).min(rows.len() as f64 * (ROW_H_MAX + GAP)), ..all_rows };
-    for (row, Area { y, h, .. }) in rows.iter().zip(all_rows.rows(&vec![1.0; rows.len()], GAP)) {
+    for (row, Area { y, h, .. }) in rows.iter().zip(row_areas(body, rows.len())) {
         draw_access(scene.painter(), row, &table, &columns, Area { y, h, ..body });
         draw_binding(&mut scene, row, Area { y, h, ..columns.bindings });
     }
@@ -119,7 +136,10 @@ fn header<'a>(subject: &'a Rc<Item>, table: &'a AccessTable) -> Header<'a> {
 
 /// Returns the first namespaces that fit, but always the one in which the example request fails.
 fn shown_namespaces(table: &AccessTable, body: Area) -> Vec<&str> {
-    let most = count_fitting(body.w * (1.0 - BINDINGS_SHARE), COLUMN_W_MIN, GAP).max(2) - 1;
+    // One column is for cluster-scoped resources, and even the narrowest pane shows one namespace.
+    let column_count = count_fitting(body.w * (1.0 - BINDINGS_SHARE), COLUMN_W_MIN, GAP);
+    let most = column_count.max(2) - 1;
+
     let mut names: Vec<&str> = table.namespaces.iter().take(most).map(String::as_str).collect();
     if let Some((_, denied)) = &table.denied
         && !names.contains(&denied.as_str())
@@ -161,6 +181,13 @@ fn fit_rows<'a>(
     }
 }
 
+/// Divides the space below the column titles into `count` rows of equal, limited height.
+fn row_areas(body: Area, count: usize) -> Vec<Area> {
+    let below_titles = body.below(body.y + TITLE_H);
+    let h = (below_titles.h - GAP).min(count as f64 * (ROW_H_MAX + GAP));
+    Area { h, ..below_titles }.rows(&vec![1.0; count], GAP)
+}
+
 fn binding_kind(row: &Item) -> &'static str {
     if row.namespace.is_empty() { "ClusterRoleBinding" } else { "RoleBinding" }
 }
@@ -174,7 +201,7 @@ impl<'a> Columns<'a> {
             1.0 - BINDINGS_SHARE
         };
         let (all, bindings) =
-            body.split_right((body.w * share).min(count as f64 * COLUMN_W_MAX), GAP + 2.0);
+            body.split_right((body.w * share).min(count as f64 * COLUMN_W_MAX), BINDINGS_GAP);
 
         let areas = all.columns(&vec![1.0; count], GAP);
         Columns {
@@ -187,8 +214,8 @@ impl<'a> Columns<'a> {
     fn draw(&self, painter: &mut Painter, table: &AccessTable) {
         let title = |painter: &mut Painter, area: Area, text: &str, style: TextStyle| {
             let size = if area.w >= LARGE_TITLE_FROM_W { T14 } else { T12 };
-            let at = (area.center_x(), area.y + TITLE_H / 2.0 + 1.0);
-            painter.name(at, area.w - 6.0, text, style.sized(size).centered());
+            let at = (area.center_x(), area.y + TITLE_H / 2.0 + TITLE_DROP);
+            painter.name(at, area.w - 2.0 * TEXT_PADDING, text, style.sized(size).centered());
         };
 
         for (name, area) in &self.namespaces {
@@ -200,7 +227,7 @@ impl<'a> Columns<'a> {
         painter.rounded(self.cluster, REGION_RADIUS, "divider");
         title(painter, self.cluster, t!("rbac-label-cluster"), T13.quiet());
 
-        let at = (self.bindings.x + TITLE_INDENT, self.bindings.y + TITLE_H / 2.0 + 1.0);
+        let at = (self.bindings.x + TITLE_INDENT, self.bindings.y + TITLE_H / 2.0 + TITLE_DROP);
         painter.label_if_fits(
             at,
             self.bindings.w - TITLE_INDENT,
@@ -224,7 +251,7 @@ fn draw_binding(scene: &mut Scene, row: &Rc<Item>, area: Area) {
         painter.shows(area, "metadata.name");
         let inner = area.inset(BINDING_PADDING);
         if area.w >= ROLE_BESIDE_FROM_W {
-            let (knob, inner) = inner.split_right(2.0 * KNOB_RADIUS, 4.0);
+            let (knob, inner) = inner.split_right(2.0 * KNOB_RADIUS, KNOB_GAP);
             painter.knob(knob.center(), KNOB_RADIUS, handle);
             return draw_chain(painter, row, &grant, subject, inner);
         }
@@ -256,8 +283,9 @@ fn draw_chain(painter: &mut Painter, row: &Item, grant: &Grant, subject: Card<'_
 
     let arrow = parts[1];
     let y = area.center_y();
-    let at = (arrow.center_x() - 4.0, y - ARROW_NAME_RISE);
-    let has_name = painter.label_if_fits(at, arrow.w - 8.0, &row.label, T12.quiet().centered());
+    let at = (arrow.center_x() - ARROW_TIP_W / 2.0, y - ARROW_NAME_RISE);
+    let has_name =
+        painter.label_if_fits(at, arrow.w - ARROW_TIP_W, &row.label, T12.quiet().centered());
     let y = if has_name { y + NAMED_ARROW_DROP } else { y };
     painter.arrow(&[(arrow.x, y), (arrow.right(), y)], look);
 
@@ -331,7 +359,7 @@ fn draw_level(
     let level = t!("rbac-label-access", level = access.name());
     let may = t!("rbac-label-may");
     let (x, y) = area.center();
-    let width = area.w - 6.0;
+    let width = area.w - 2.0 * TEXT_PADDING;
 
     // Without "may", the box would look like a button that deletes.
     let permission = format!("{may} {level}");
@@ -339,9 +367,14 @@ fn draw_level(
         && width_of(&permission, T12) <= width
         && width_of(resources, T12.bold()) <= width;
     let (above, below) = if has_resources { (&*permission, resources) } else { (may, &*level) };
-    let style = fitting_style(below, area.w - 10.0, &[T14.bold(), T12.bold()]);
+    let style = fitting_style(below, area.w - 2.0 * LARGE_LEVEL_PADDING, &[T14.bold(), T12.bold()]);
     painter.label((x, y - UPPER_LINE_RISE), area.w, above, T12.quiet().centered());
-    painter.label((x, y + LOWER_LINE_DROP), area.w - 2.0, below, style.centered());
+    painter.label(
+        (x, y + LOWER_LINE_DROP),
+        area.w - 2.0 * LEVEL_PADDING_MIN,
+        below,
+        style.centered(),
+    );
 }
 
 /// Marks where the example request is forbidden, beside the handle that allows it.
@@ -351,12 +384,12 @@ fn draw_denial(painter: &mut Painter, area: Area, add: Option<&Handle>) {
     let (x, y) = area.center();
     match add {
         Some(_) if area.w >= CROSS_BESIDE_FROM_W => {
-            painter.failure((x - 16.0, y));
-            painter.knob((x + 14.0, y), KNOB_RADIUS, add);
+            painter.failure((x - CROSS_SHIFT, y));
+            painter.knob((x + KNOB_SHIFT, y), KNOB_RADIUS, add);
         }
         Some(_) => {
             painter.failure((area.x + CORNER_CROSS_INSET, area.y + CORNER_CROSS_INSET));
-            painter.knob((x + 4.0, y), KNOB_RADIUS, add);
+            painter.knob((x + NARROW_KNOB_SHIFT, y), KNOB_RADIUS, add);
         }
         None => painter.failure((x, y)),
     }

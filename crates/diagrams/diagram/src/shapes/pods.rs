@@ -217,6 +217,15 @@ impl Scene {
     }
 }
 
+/// The place and style of the text between a pill's icon and its knob.
+struct PillText {
+    /// The middle of the text's left edge.
+    at: Point,
+    width: f64,
+    size: &'static PillSize,
+    name_style: TextStyle,
+}
+
 impl Painter {
     fn pod_head(&mut self, area: Area, pod: &Item, style: PillStyle<'_>) {
         let (size, can_have_knob) = size_and_knob(pod, area, style);
@@ -231,19 +240,41 @@ impl Painter {
         let x = area.x + size.padding + size.icon + TEXT_GAP;
         let text_w = area.w - size.frame_w(handle.is_some());
         let name_style = size.name.ink(if is_leaving(pod) { Ink::Quiet } else { Ink::Normal });
-        let Some(status_style) = size.status else {
-            // The rounded end needs more space than a name leaves free.
-            let width = text_w - 2.0;
-            let Some(status) = failure_status(pod, width, size.name) else {
-                return self.name((x, y), text_w, &pod.label, name_style);
-            };
-            let text_style = T12.right().ink(Ink::Failed);
-            self.name((x, y), width - TEXT_GAP - width_of(status, T12), &pod.label, name_style);
-            return self.label((x + width, y), width_of(status, T12), status, text_style);
+        let text = PillText { at: (x, y), width: text_w, size, name_style };
+        match size.status {
+            Some(status_style) => self.pod_two_lines(area, pod, style, text, status_style),
+            None => self.pod_one_line(pod, text),
+        }
+    }
+
+    /// Draws a Pod's name and, if it's failing, its status at the end of the same line.
+    fn pod_one_line(&mut self, pod: &Item, text: PillText) {
+        let PillText { at: (x, y), width: text_w, size, name_style } = text;
+
+        // The rounded end needs more space than a name leaves free.
+        let width = text_w - 2.0;
+        let Some(status) = failure_status(pod, width, size.name) else {
+            return self.name((x, y), text_w, &pod.label, name_style);
         };
 
-        let text = Area { w: text_w, ..area.padded(0.0, 2.0) };
-        let (lines, shift) = name_lines(&pod.label, text, name_style);
+        let text_style = T12.right().ink(Ink::Failed);
+        self.name((x, y), width - TEXT_GAP - width_of(status, T12), &pod.label, name_style);
+        self.label((x + width, y), width_of(status, T12), status, text_style);
+    }
+
+    /// Draws a Pod's name above its status, or above the style's detail if that fits.
+    fn pod_two_lines(
+        &mut self,
+        area: Area,
+        pod: &Item,
+        style: PillStyle<'_>,
+        text: PillText,
+        status_style: TextStyle,
+    ) {
+        let PillText { at: (x, y), width: text_w, size, name_style } = text;
+
+        let text_area = Area { w: text_w, ..area.padded(0.0, 2.0) };
+        let (lines, shift) = name_lines(&pod.label, text_area, name_style);
         let name_y = y - status_style.size() * NAME_RISE_SHARE;
         self.wrapped_name((x, name_y), text_w, lines, &pod.label, name_style);
 
@@ -278,20 +309,36 @@ fn name_suffix(pod: &Item) -> &str {
 
 /// Returns the sizes inside a pill, and whether it has space for a knob.
 fn size_and_knob(pod: &Item, area: Area, style: PillStyle<'_>) -> (&'static PillSize, bool) {
-    let has_knob = !style.is_background && area.w >= KNOB_FROM_W && area.h >= STATUS_PILL_H;
-    let usual = size_for(pod, area, has_knob);
-    let is_whole = || usual.frame_w(true) + width_of(&pod.label, usual.name) <= area.w;
-    if !style.keeps_knob || style.is_background || (has_knob && is_whole()) {
-        return (usual, has_knob);
+    let has_usual_knob = !style.is_background && area.w >= KNOB_FROM_W && area.h >= STATUS_PILL_H;
+    let usual = size_for(pod, area, has_usual_knob);
+    if !style.keeps_knob || style.is_background {
+        return (usual, has_usual_knob);
     }
 
-    // A failing Pod's status matters more than its knob.
+    // A pill that keeps its knob becomes compact, unless the usual knob fits beside the whole name.
+    if has_usual_knob && usual.frame_w(true) + width_of(&pod.label, usual.name) <= area.w {
+        return (usual, true);
+    }
+    let compact = compact_size(area);
+    (compact, has_compact_knob(pod, area, compact))
+}
+
+/// Returns the largest compact size that the height allows.
+fn compact_size(area: Area) -> &'static PillSize {
     let [two_lines, one_line] = &COMPACT_SIZES;
-    let compact = if area.h >= two_lines.height { two_lines } else { one_line };
-    let status_w = compact.status.map_or(0.0, |status| width_of(short_status(pod), status));
-    let text_w = width_of(&pod.label, compact.name).max(status_w);
-    let is_failing = Look::of_problem(pod.state.mark) == Look::Failed;
-    (compact, !is_failing && compact.frame_w(true) + text_w <= area.w)
+    if area.h >= two_lines.height { two_lines } else { one_line }
+}
+
+/// Returns whether a compact pill has space for a knob beside the Pod's whole name and status.
+fn has_compact_knob(pod: &Item, area: Area, size: &PillSize) -> bool {
+    // A failing Pod's status matters more than its knob.
+    if Look::of_problem(pod.state.mark) == Look::Failed {
+        return false;
+    }
+
+    let status_w = size.status.map_or(0.0, |status| width_of(short_status(pod), status));
+    let text_w = width_of(&pod.label, size.name).max(status_w);
+    size.frame_w(true) + text_w <= area.w
 }
 
 /// Returns the largest size that the height allows and at which the whole name fits.

@@ -21,11 +21,16 @@ pub fn detailed_scale(board: &Board, pane: Size) -> Option<f64> {
     let (scene, scale) = fill(board, pane, 1.0, &|size| {
         let mut scene = Scene::default();
         if draw_cards(&mut scene, board, size).is_none() {
+            // `fill` compares scenes, so "doesn't fit" is an empty scene with the worst folding,
+            // which makes it try a smaller scale.
             scene.folding = Folding::Counts;
         }
         scene
     });
-    (scene.h > 0.0).then_some(scale)
+
+    // `draw_cards` gives the scene a height only if the application fits.
+    let fits = scene.h > 0.0;
+    fits.then_some(scale)
 }
 
 /// Draws the map at its largest level. Returns `None` if the application doesn't fit.
@@ -44,6 +49,8 @@ pub fn draw(board: &Board, size: Size, selected: Option<&str>) -> Option<Scene> 
     Some(scene)
 }
 
+/// Draws everything but the wires. If the application doesn't fit, returns `None` and leaves the
+/// scene unchanged.
 fn draw_cards<'a>(
     scene: &mut Scene,
     board: &'a Board,
@@ -70,13 +77,29 @@ fn draw_cards<'a>(
     let note = super::note(workloads as usize, has_calls, area.w);
     let note_h = super::NOTE_LINE * note.len() as f64;
 
-    let steps = if area.is_narrow() { &SCROLL_STEPS[..] } else { &SCROLL_STEPS[..1] };
-    let mut areas = steps.iter().map(|step| Area { h: area.h + step - note_h, ..area });
-    let (area, plan) = areas.find_map(|area| Some((area, overview.plan(area, &header)?)))?;
+    let (area, plan) = plan_with_scrolling(&overview, &header, area, note_h)?;
     overview.draw_cards(scene, &plan, header);
     super::draw_note(scene, (area.x, area.bottom()), note);
 
     scene.w = size.w;
     scene.h = area.bottom() + note_h + super::MARGIN_Y;
     Some((overview, plan))
+}
+
+/// Positions the cards above a note that is `note_h` high, and returns their area with the plan. If
+/// they don't fit in a narrow pane, tries again at each greater height of [`SCROLL_STEPS`].
+fn plan_with_scrolling<'a>(
+    overview: &Overview<'a>,
+    header: &Header<'_>,
+    area: Area,
+    note_h: f64,
+) -> Option<(Area, Plan<'a>)> {
+    let steps = if area.is_narrow() { &SCROLL_STEPS[..] } else { &SCROLL_STEPS[..1] };
+    for step in steps {
+        let cards_area = Area { h: area.h + step - note_h, ..area };
+        if let Some(plan) = overview.plan(cards_area, header) {
+            return Some((cards_area, plan));
+        }
+    }
+    None
 }
