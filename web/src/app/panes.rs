@@ -179,21 +179,21 @@ fn view(page: &Page, bus: &Bus) -> Html {
     let area = &page.run.diagram_area;
     let selected = page.run.details.selected.clone();
 
-    if let Some(listing) = area.resources.clone() {
+    if let Some(listing) = area.listing().cloned() {
         return deferred::panel(
             || html! { <Resources {listing} table={area.table.clone()} {selected} /> },
         );
     }
 
     let diagnosis = page.allowed().diagnosis;
-    if area.shows_resilience && diagnosis.is_off() {
+    if area.shows_resilience() && diagnosis.is_off() {
         return html! {
             <section class="stage" aria-label={t!("web-resilience")}>
                 <div class="canvas"><p class="waiting" role="status">{ diagnosis.off_text() }</p></div>
             </section>
         };
     }
-    if area.shows_resilience {
+    if area.shows_resilience() {
         return deferred::panel(|| html! { <Resilience parts={area.resilience.clone()} /> });
     }
     if page.run.time.is_split() {

@@ -60,7 +60,7 @@ impl Page {
     pub fn shown_traffic(&self) -> RequestsState {
         let source = &self.run.sent_requests;
         let diagnosis = self.allowed().diagnosis;
-        match &self.run.diagram_area.shown_traffic {
+        match &self.run.diagram_area.concealed_traffic {
             Some(prepared)
                 if prepared.diagnosis == diagnosis
                     && Rc::ptr_eq(&prepared.source.browser, &source.browser)
@@ -75,7 +75,7 @@ impl Page {
     /// Prepares that tab, so that it isn't copied and concealed again for each frame.
     pub(super) fn prepare_traffic(&mut self) {
         let diagnosis = self.allowed().diagnosis;
-        self.run.diagram_area.shown_traffic =
+        self.run.diagram_area.concealed_traffic =
             (diagnosis != Diagnosis::Shown).then(|| ShownTraffic {
                 source: self.run.sent_requests.clone(),
                 diagnosis,
@@ -101,7 +101,7 @@ impl Page {
 
     /// Returns the current diagram's items in the compared branch or the other future.
     pub fn board_beside(&self) -> Rc<Board> {
-        self.shown_board(self.view, &self.run.diagram_area.beside)
+        self.shown_board(self.view, &self.run.diagram_area.compared_board)
     }
 
     /// Prepares the boards on screen, so that one that hasn't changed isn't concealed again.
@@ -111,13 +111,13 @@ impl Page {
         let allowed = self.allowed();
 
         let mut prepared = Vec::new();
-        for (view, source) in own.into_iter().flatten().chain([(self.view, &area.beside)]) {
+        for (view, source) in own.into_iter().flatten().chain([(self.view, &area.compared_board)]) {
             let shown = self.shown_board(view, source);
             if !Rc::ptr_eq(&shown, source) && !self.withholds(view) {
                 prepared.push(ShownBoard { source: source.clone(), allowed, shown });
             }
         }
-        self.run.diagram_area.shown = prepared;
+        self.run.diagram_area.concealed_boards = prepared;
     }
 
     fn shown_board(&self, view: View, source: &Rc<Board>) -> Rc<Board> {
@@ -126,7 +126,7 @@ impl Page {
         }
 
         let allowed = self.allowed();
-        let mut prepared = self.run.diagram_area.shown.iter();
+        let mut prepared = self.run.diagram_area.concealed_boards.iter();
         match prepared.find(|board| Rc::ptr_eq(&board.source, source) && board.allowed == allowed) {
             Some(prepared) => prepared.shown.clone(),
             None => conceal(view, source, allowed),

@@ -3,7 +3,8 @@
 use i18n::t;
 use protocol::{TabPlace, View};
 
-use super::{Action, DiagramAreaAction, LayoutAction, Page, diagram_area};
+use super::diagram_area::{AreaContent, show_all_resources};
+use super::{Action, DiagramAreaAction, LayoutAction, Page};
 use crate::kit::icon;
 
 /// A view that the user can open in the diagram area.
@@ -22,12 +23,10 @@ pub enum Destination {
 impl Destination {
     /// Returns the view that is currently open.
     pub fn of(page: &Page) -> Destination {
-        if page.run.diagram_area.resources.is_some() {
-            Destination::Resources
-        } else if page.run.diagram_area.shows_resilience {
-            Destination::Resilience
-        } else {
-            Destination::Diagram(page.view)
+        match page.run.diagram_area.content {
+            AreaContent::Diagram => Destination::Diagram(page.view),
+            AreaContent::Resources(_) => Destination::Resources,
+            AreaContent::Resilience => Destination::Resilience,
         }
     }
 
@@ -126,7 +125,7 @@ impl Destination {
     pub fn action(self) -> Action {
         match self {
             Destination::Diagram(view) => Action::DiagramArea(DiagramAreaAction::Show(view)),
-            Destination::Resources => diagram_area::show_all_resources("Pod"),
+            Destination::Resources => show_all_resources("Pod"),
             Destination::Resilience => Action::DiagramArea(DiagramAreaAction::Resilience),
             Destination::ObjectTree => Action::Layout(LayoutAction::ObjectTree(true)),
         }

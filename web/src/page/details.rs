@@ -114,7 +114,7 @@ impl Page {
         let has_cell = matches!(View::fitting(&key), Some(View::NodeResources | View::Pod));
         if has_cell && self.view == View::AllNodes {
             self.run.diagram_area.focus.insert(self.view, key);
-        } else if self.run.diagram_area.resources.is_none()
+        } else if self.run.diagram_area.listing().is_none()
             && self.board(self.view).item(&key).is_none()
         {
             self.run.details.awaiting_selection = self.run.details.inspection.is_none();

@@ -33,25 +33,35 @@ pub struct DiagramAreaState {
     /// The diagram that has just opened. Until its next frame, its board is from an earlier visit.
     awaited: Option<View>,
     /// The diagrams of the kinds that the cluster lacks.
-    pub lacking: Vec<View>,
-    /// The diagram items of the compared branch.
-    pub(super) beside: Rc<Board>,
+    pub views_without_objects: Vec<View>,
+    /// The diagram items of the compared branch, or of the other future.
+    pub(super) compared_board: Rc<Board>,
     /// The boards on screen that have something concealed.
-    pub(super) shown: Vec<ShownBoard>,
+    pub(super) concealed_boards: Vec<ShownBoard>,
     /// The same for the Browser tab.
-    pub(super) shown_traffic: Option<ShownTraffic>,
-    /// The objects that the Resources view lists, while it replaces the diagram.
-    pub resources: Option<Listing>,
+    pub(super) concealed_traffic: Option<ShownTraffic>,
+    /// The view that fills the area.
+    pub content: AreaContent,
     /// The visible rows of the Resources view.
     pub table: Rc<ResourceTable>,
-    /// Whether the Resilience test view replaces the diagram.
-    pub shows_resilience: bool,
     /// The HTML of the Resilience test view, in parts.
     pub resilience: Rc<Vec<String>>,
     /// The ID of the terminal command that added an example last.
     example_command: Option<u32>,
     /// The views whose items are those of the scene's previous step, and keep their slots.
     carried: BTreeSet<View>,
+}
+
+/// What the diagram area shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum AreaContent {
+    /// The page's current diagram.
+    #[default]
+    Diagram,
+    /// The Resources view, and the objects that it lists.
+    Resources(Listing),
+    /// The Resilience test view.
+    Resilience,
 }
 
 /// An action that changes the view in the diagram area.
@@ -89,12 +99,21 @@ pub enum DiagramAreaAction {
 impl DiagramAreaState {
     /// Returns whether a diagram is visible, rather than the Resources view or the Resilience test.
     pub fn shows_diagram(&self) -> bool {
-        self.resources.is_none() && !self.shows_resilience
+        matches!(self.content, AreaContent::Diagram)
+    }
+
+    /// Returns whether the Resilience test view replaces the diagram.
+    pub fn shows_resilience(&self) -> bool {
+        matches!(self.content, AreaContent::Resilience)
+    }
+
+    /// Returns the objects that the Resources view lists, while it replaces the diagram.
+    pub fn listing(&self) -> Option<&Listing> {
+        if let AreaContent::Resources(listing) = &self.content { Some(listing) } else { None }
     }
 
     pub(super) fn return_to_diagram(&mut self) {
-        self.resources = None;
-        self.shows_resilience = false;
+        self.content = AreaContent::Diagram;
     }
 
     /// Points a diagram at an object, which becomes the subject. With `None`, it shows its default.
@@ -133,9 +152,9 @@ impl DiagramAreaState {
     }
 
     pub(super) fn apply_frame(&mut self, frame: &Frame) {
-        self.lacking.clone_from(&frame.lacking);
+        self.views_without_objects.clone_from(&frame.lacking);
         for view in &frame.beside {
-            Rc::make_mut(&mut self.beside).apply(view);
+            Rc::make_mut(&mut self.compared_board).apply(view);
         }
         for view in &frame.views {
             self.awaited.take_if(|awaited| *awaited == view.view);
@@ -233,20 +252,19 @@ impl Page {
                 self.apply_diagram_area(DiagramAreaAction::Focus(view, key));
                 self.run.diagram_area.example_command = self.last_command();
             }
-            DiagramAreaAction::Resources(listing) => {
-                if listing.is_none() {
-                    area.table = Rc::default();
-                }
-                area.resources = listing;
-                area.shows_resilience = false;
+            DiagramAreaAction::Resources(Some(listing)) => {
+                area.content = AreaContent::Resources(listing)
+            }
+            DiagramAreaAction::Resources(None) => {
+                area.table = Rc::default();
+                area.return_to_diagram();
             }
             DiagramAreaAction::Resilience => {
-                area.resources = None;
-                area.shows_resilience = true;
+                area.content = AreaContent::Resilience;
                 self.begin_wide_view();
             }
             DiagramAreaAction::FilterResources { selector, filter } => {
-                if let Some(listing) = &mut area.resources {
+                if let AreaContent::Resources(listing) = &mut area.content {
                     listing.selector = selector;
                     listing.filter = filter;
                 }
@@ -381,7 +399,7 @@ impl Page {
 
     /// Shows the Resources view, with all Pods unless it's open already.
     pub(super) fn open_resources(&mut self) {
-        let open = self.run.diagram_area.resources.clone();
+        let open = self.run.diagram_area.listing().cloned();
         let listing = open.unwrap_or_else(|| Listing { kind: "Pod".into(), ..Listing::default() });
         self.apply_diagram_area(DiagramAreaAction::Resources(Some(listing)));
     }
@@ -432,13 +450,13 @@ impl Page {
 
     /// Copies the lesson's goal markers to every diagram.
     pub(super) fn mark_goals(&mut self) {
-        let aims = match self.activity.lesson() {
+        let goal_markers = match self.activity.lesson() {
             Some(lesson) if self.allowed().hints => lesson.aims.clone(),
             _ => Vec::new(),
         };
         for board in self.run.diagram_area.boards.values_mut() {
-            if *board.aims != aims {
-                Rc::make_mut(board).aims = Rc::new(aims.clone());
+            if *board.aims != goal_markers {
+                Rc::make_mut(board).aims = Rc::new(goal_markers.clone());
             }
         }
     }
@@ -447,7 +465,7 @@ impl Page {
     pub(super) fn mark_differences(&mut self) {
         let marks = self.run.time.compared().map_or(&[][..], |compared| &compared.marks);
         let area = &mut self.run.diagram_area;
-        for board in area.boards.values_mut().chain([&mut area.beside]) {
+        for board in area.boards.values_mut().chain([&mut area.compared_board]) {
             if **board.differences != *marks {
                 Rc::make_mut(board).differences = Rc::new(marks.to_vec());
             }

@@ -212,7 +212,7 @@ impl Page {
 
     /// Returns whether the diagram's place holds two futures, a comparison or the resilience test.
     fn view_takes_window(&self) -> bool {
-        self.run.time.is_split() || self.run.diagram_area.shows_resilience
+        self.run.time.is_split() || self.run.diagram_area.shows_resilience()
     }
 
     /// Returns whether Details lies over a part of the diagram, because it has no place beside it.

@@ -109,7 +109,7 @@ pub struct Notice {
     pub text: String,
     /// The action behind the Undo button, if there is one.
     pub undo: Option<UserAction>,
-    /// The button in its place, if there is one.
+    /// The button shown when there is no Undo button.
     pub button: Option<NoticeAction>,
 }
 

@@ -140,7 +140,7 @@ impl Page {
                 if let Some(board) = self.run.diagram_area.boards.get_mut(&self.view) {
                     Rc::make_mut(board).arrange(&arrangement);
                 }
-                Rc::make_mut(&mut self.run.diagram_area.beside).arrange(&arrangement);
+                Rc::make_mut(&mut self.run.diagram_area.compared_board).arrange(&arrangement);
             }
             PresentAction::Deck(deck, position) => {
                 self.present.lecture.use_notes(deck, position);

@@ -176,7 +176,7 @@ impl Page {
         if discriminant(&next) != discriminant(&self.run.time.beside) {
             // Two futures keep their second diagram while a time before their fork is displayed.
             if self.run.time.compared().is_some() {
-                self.run.diagram_area.beside = Rc::default();
+                self.run.diagram_area.compared_board = Rc::default();
             }
             if next != Beside::None {
                 self.run.diagram_area.return_to_diagram();

@@ -93,8 +93,8 @@ mod tests {
 
     #[test]
     fn progress_code_round_trips() {
-        let completed: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
-        for done in [&[][..], &completed[..1], &completed[3..9], &completed[45..], &completed] {
+        let names: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
+        for done in [&[][..], &names[..1], &names[3..9], &names[45..], &names] {
             let code = code(&lessons(), done);
             assert!(code.len() <= 11, "{code}");
             assert_eq!(read(&lessons(), &code).as_deref(), Some(done), "{code}");
@@ -105,8 +105,8 @@ mod tests {
 
     #[test]
     fn rejects_a_code_with_a_typo() {
-        let completed: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
-        let code = code(&lessons(), &completed[3..9]);
+        let names: Vec<String> = lessons().into_iter().map(|card| card.name).collect();
+        let code = code(&lessons(), &names[3..9]);
         assert_eq!(read(&lessons(), ""), None);
         assert_eq!(read(&lessons(), "U!"), None);
         for index in 0..code.len() {

@@ -44,9 +44,12 @@ impl LessonList<'_> {
 
     /// Returns the CSS classes for a lesson's progress.
     fn state(&self, card: &LessonCard) -> &'static str {
+        if self.is_done(card) {
+            return "done";
+        }
+
         let is_next = self.next.is_some_and(|next| next.name == card.name);
         match self.left_at(card) {
-            _ if self.is_done(card) => "done",
             Some(_) if is_next => "started here",
             Some(_) => "started",
             None if is_next => "here",
@@ -146,16 +149,20 @@ impl LessonList<'_> {
         let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
         let started = self.left_at(card);
         // After a change of language, the row opens the translation that its title promises.
-        let prefix = format!("{}{}/", location::LESSON, translated(card, self.bus).1);
+        let prefix = format!("{}{}/", location::LESSON, translated(card, self.bus).address);
         let same_text = started.filter(|started| started.fragment.starts_with(&prefix));
         let onclick = same_text.map_or(start, |started| self.resume(started));
 
         // Hide an incident's concepts, which would give away the cause.
         let concepts = (!card.incident).then(|| card.concepts.join(", "));
-        let status = match started {
-            _ if self.is_done(card) => t!("web-done").to_owned(),
-            Some(started) if !card.incident => t!("web-course-at-step", step = started.step),
-            _ => t!("web-course-minutes", count = card.minutes),
+        let status = if self.is_done(card) {
+            t!("web-done").to_owned()
+        } else if let Some(started) = started
+            && !card.incident
+        {
+            t!("web-course-at-step", step = started.step)
+        } else {
+            t!("web-course-minutes", count = card.minutes)
         };
 
         html! {
@@ -177,7 +184,7 @@ pub fn title_and_handler(
     is_viewing: bool,
     bus: &Bus,
 ) -> (String, Callback<MouseEvent>) {
-    let (title, address) = translated(card, bus);
+    let Translation { title, address } = translated(card, bus);
     if is_viewing {
         return (title, send_on_click(bus, LessonCommand::Start(address)));
     }
@@ -186,11 +193,20 @@ pub fn title_and_handler(
     (title, Callback::from(move |_| open_lesson(&address, &bus)))
 }
 
+/// A lesson in one language.
+struct Translation {
+    title: String,
+    /// The lesson's name, followed by the language's code unless this is the original text.
+    address: String,
+}
+
 /// Returns a lesson's title and address in the user's language, if it has that translation.
-fn translated(card: &LessonCard, bus: &Bus) -> (String, String) {
+fn translated(card: &LessonCard, bus: &Bus) -> Translation {
     match card.languages.iter().find(|(code, _)| *code == *bus.language) {
-        Some((language, title)) => (title.clone(), format!("{}.{language}", card.name)),
-        None => (card.title.clone(), card.name.clone()),
+        Some((language, title)) => {
+            Translation { title: title.clone(), address: format!("{}.{language}", card.name) }
+        }
+        None => Translation { title: card.title.clone(), address: card.name.clone() },
     }
 }
 

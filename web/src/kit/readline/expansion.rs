@@ -130,7 +130,7 @@ impl Quoting {
     fn advance(&mut self, before: &str, character: char) {
         match (self.closers.last(), character) {
             _ if self.is_escaped => self.is_escaped = false,
-            (Some(open), _) if *open == character => {
+            (Some(closer), _) if *closer == character => {
                 self.closers.pop();
             }
             (Some('\'' | '’'), _) | (Some('"'), '\'' | '‘' | '‚') => {}

@@ -41,7 +41,7 @@ fn no_diagram_has_a_summary_on_either_side() {
         let plant = |page: &mut Page| {
             page.view = row.view;
             page.run.diagram_area.boards.insert(row.view, board.clone());
-            page.run.diagram_area.beside = board.clone();
+            page.run.diagram_area.compared_board = board.clone();
         };
         check(plant, |page| format!("{:?}", [page.board(row.view), page.board_beside()]));
     }

@@ -31,7 +31,7 @@ pub struct Navigation {
     /// The diagrams that show a problem.
     failing: Vec<View>,
     /// The diagrams of the kinds that the cluster lacks.
-    lacking: Vec<View>,
+    views_without_objects: Vec<View>,
 }
 
 impl Navigation {
@@ -40,7 +40,7 @@ impl Navigation {
         Navigation {
             current: Destination::of(page),
             failing: page.shown_problems().by_view.iter().map(|(view, _)| *view).collect(),
-            lacking: page.run.diagram_area.lacking.clone(),
+            views_without_objects: page.run.diagram_area.views_without_objects.clone(),
         }
     }
 
@@ -79,7 +79,7 @@ impl Navigation {
     }
 
     fn is_lacking(&self, destination: Destination) -> bool {
-        destination.view().is_some_and(|view| self.lacking.contains(&view))
+        destination.view().is_some_and(|view| self.views_without_objects.contains(&view))
     }
 }
 

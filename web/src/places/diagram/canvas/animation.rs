@@ -292,8 +292,8 @@ fn animate(
     let transforms: Array = transforms.iter().map(JsValue::from).collect();
     Reflect::set(&frames, &"transform".into(), &transforms)?;
     if keyframes.iter().any(|step| step.covered) {
-        let values = list(|step| if step.covered { 0.0 } else { 1.0 });
-        Reflect::set(&frames, &"opacity".into(), &values)?;
+        let opacities = list(|step| if step.covered { 0.0 } else { 1.0 });
+        Reflect::set(&frames, &"opacity".into(), &opacities)?;
     }
 
     let animate: Function = Reflect::get(element, &"animate".into())?.dyn_into()?;

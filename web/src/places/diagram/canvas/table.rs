@@ -206,9 +206,9 @@ mod tests {
     use super::*;
 
     fn check(items: &[(&str, Kind, &str)], want: &str) {
-        let item = |(key, kind, heading): &(&str, Kind, &str)| {
+        let item = |(key, kind, word): &(&str, Kind, &str)| {
             let state =
-                State { mark: StatusIcon::Ready, word: (*heading).into(), note: String::new() };
+                State { mark: StatusIcon::Ready, word: (*word).into(), note: String::new() };
             Rc::new(Item { state, ..item(key, *kind, None) })
         };
         let items: Vec<Rc<Item>> = items.iter().map(item).collect();
