@@ -271,6 +271,8 @@ mod tests {
         let mut page = Page::default();
         page.scene_changed(SceneMessage::Outline(scenes));
         page.open_run(None, Some(SceneAddress::start_of(FIRST_OWN_SCENE)));
+        // The stage begins with its first frame.
+        page.run.scene.advance(0, true);
         page.scene_changed(SceneMessage::Ran { id: 7, line: "kubectl get pods".into() });
         page.terminal_changed(TerminalMessage::Printed {
             id: 7,

@@ -50,19 +50,19 @@ pub fn probes(pod: &Pod, container: &Container) -> Vec<ProbeRow> {
     };
 
     if container.startup_probe.is_some() {
-        match status.is_some_and(|status| status.started == Some(true)) {
-            true => add(Probe::Started, t!("pod-view-probe-passed")),
-            false => add(Probe::Started, t!("pod-view-probe-pending")),
-        }
+        let has_started = status.is_some_and(|status| status.started == Some(true));
+        let effect =
+            if has_started { t!("pod-view-probe-passed") } else { t!("pod-view-probe-pending") };
+        add(Probe::Started, effect);
     }
     if let Some(probe) = &container.liveness_probe {
         add(Probe::Alive, &t!("pod-view-probe-threshold", count = probe.failure_threshold));
     }
     if container.readiness_probe.is_some() {
-        match status.is_some_and(|status| status.ready) {
-            true => add(Probe::Ready, t!("pod-view-probe-ready")),
-            false => add(Probe::Ready, t!("pod-view-probe-not-ready")),
-        }
+        let is_ready = status.is_some_and(|status| status.ready);
+        let effect =
+            if is_ready { t!("pod-view-probe-ready") } else { t!("pod-view-probe-not-ready") };
+        add(Probe::Ready, effect);
     }
     rows
 }
@@ -101,7 +101,9 @@ pub fn add_failures(cx: &DiagramContext<'_>, pod: &Key, lane: &mut Item, window:
                     add(from, to);
                 } else if from <= to {
                     let times = streak.times(cx.now).map(micros);
-                    times.filter(|at| run.contains(at)).for_each(|at| add(at, at));
+                    for at in times.filter(|at| run.contains(at)) {
+                        add(at, at);
+                    }
                 }
             }
         }
