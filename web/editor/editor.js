@@ -19,7 +19,7 @@ import { showApplied } from "./mistakes.js";
 import { asking, offsetOf } from "./model.js";
 import { Programs } from "./programs.js";
 import { replaceLines } from "./replace-lines.js";
-import { SceneLink, sceneMarks } from "./scene.js";
+import { SceneLink, sceneMarks, wrapsSentences } from "./scene.js";
 import { isSystemFile } from "./system-files.js";
 import { explainTab, releaseTab } from "./tab-focus.js";
 import { Tree } from "./tree.js";
@@ -263,6 +263,7 @@ export class Editor {
       basics,
       callouts,
       sceneMarks,
+      wrapsSentences(this),
       fieldLinks(this.link.host),
       syntaxOf(typedPath(this.file)),
       searchPhrases((id) => this.message(id)),

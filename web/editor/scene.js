@@ -43,6 +43,12 @@ export const sceneMarks = [
   }),
 ];
 
+/**
+ * Wraps the lines of a scene file, whose sentences are wider than the editor.
+ * @param {import("./editor.js").Editor} editor
+ */
+export const wrapsSentences = (editor) => EditorView.contentAttributes.of(() => (editor.file.is_scene ? { class: "cm-lineWrapping" } : null));
+
 export class SceneLink {
   /** The file and the line that the page knows the cursor to be in. */
   reportedCursor = "";
@@ -68,8 +74,11 @@ export class SceneLink {
     this.mistakes = json;
 
     const click = state.clicked_part;
-    if (click && click.number !== this.clickNumber) void this.insert(click.part);
-    this.clickNumber = click?.number;
+    // The page passes no click while another tab is in front, and the same one again afterward.
+    if (click && click.number !== this.clickNumber) {
+      this.clickNumber = click.number;
+      void this.insert(click.part);
+    }
   }
 
   /** @param {boolean} hasTextChanged */

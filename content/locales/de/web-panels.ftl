@@ -61,7 +61,7 @@ web-editor-line = Zeile { $line }
 web-editor-line-column = Zeile { $line }, Spalte { $column }
 
 web-scene-preview = Szenenvorschau
-web-scene-preview-click = Klick auf eine Form fügt sie ein
+web-scene-preview-click = Setze den Cursor in einen Satz und klicke auf eine Form
 web-scene-preview-playing = Wird abgespielt…
 web-scene-preview-outdated = Letztes Bild vor dem Fehler
 web-scene-preview-none = Wegen eines Fehlers kein Bild

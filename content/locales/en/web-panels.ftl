@@ -61,7 +61,7 @@ web-editor-line = Line { $line }
 web-editor-line-column = Line { $line }, column { $column }
 
 web-scene-preview = Scene preview
-web-scene-preview-click = Click a shape to insert its part
+web-scene-preview-click = Put the cursor in a sentence, then click a shape
 web-scene-preview-playing = Playing…
 web-scene-preview-outdated = Last picture before the error
 web-scene-preview-none = Fix the error to see this stage

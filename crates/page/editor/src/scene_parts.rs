@@ -26,6 +26,12 @@ pub fn insert_part(text: &str, line: usize, columns: Range<usize>, part: &str) -
         whole_line.with_mention(part)
     } else if let Some(field) = Field::at(line, selection.start) {
         field.with_part(selection, part)
+    } else if selection.is_empty()
+        && selection.start <= structure::start(line)
+        && line.contains(':')
+    {
+        // In front of a key, a part would only break the file.
+        whole_line.with("")
     } else {
         whole_line.with(part)
     };
@@ -301,6 +307,11 @@ mod tests {
             POD,
             "- {text: A, show: [pod/default/a^], run: ls}",
         );
+    }
+
+    #[test]
+    fn nothing_is_inserted_in_front_of_another_key() {
+        check("^apiVersion: orrery.dev/v1", POD, "^apiVersion: orrery.dev/v1");
     }
 
     #[test]

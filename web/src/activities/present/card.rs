@@ -13,6 +13,7 @@ use crate::page::terminal::entry::{Entry, one_line};
 use crate::page::{Bus, Page, PresentAction};
 use crate::places::terminal::commands_elsewhere;
 use crate::platform::dom::use_size;
+use crate::platform::query;
 
 /// The longest command and output that fit on one line together, in characters.
 const LINE_CHARS_MAX: usize = 104;
@@ -55,7 +56,11 @@ fn card_space(page: &Page) -> Option<CardSpace> {
         // Two futures need the whole figure.
         reserved = None;
     }
-    reserved.or_else(|| shown_output(page).map(|_| CardSpace::IMPROVISED))
+
+    // An article's figure is so narrow that the usual share would break words.
+    let is_in_article = query::is_figure() && page.activity.scene().is_none();
+    let improvised = if is_in_article { CardSpace::Half } else { CardSpace::IMPROVISED };
+    reserved.or_else(|| shown_output(page).and(Some(improvised)))
 }
 
 /// Returns the ID of the command whose output the card shows.

@@ -13,7 +13,7 @@ const FONT_SIZE_MAX: f64 = 28.0;
 /// The largest size for which output is wrapped.
 const WRAPPED_FONT_SIZE_MAX: f64 = 20.0;
 /// The size from which output isn't wrapped to make it larger.
-const READABLE_FONT_SIZE: f64 = 15.0;
+const READABLE_FONT_SIZE: f64 = 14.0;
 /// The size of text that has to scroll, in a wide figure.
 const SCROLLING_FONT_SIZE: f64 = 14.0;
 /// The smallest size on any screen.
@@ -205,7 +205,10 @@ fn wrap(rows: &[CardRow], columns: usize) -> Vec<CardRow> {
         while let Some((limit, next)) = rest.char_indices().nth(columns - indent.len()) {
             let space = rest[..limit].rfind(' ').filter(|at| *at > limit / 3 && next != ' ');
             let (start, end) = rest.split_at(space.unwrap_or(limit));
-            wrapped.push(row.with_text(format!("{indent}{}", start.trim_end())));
+            // A deep indentation would otherwise become a blank row.
+            if !start.trim().is_empty() {
+                wrapped.push(row.with_text(format!("{indent}{}", start.trim_end())));
+            }
             indent = &hanging;
             rest = end.trim_start();
         }

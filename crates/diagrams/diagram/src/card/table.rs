@@ -26,22 +26,22 @@ pub(super) fn fold(rows: &[CardRow], width: usize) -> Vec<CardRow> {
 }
 
 fn fold_table(rows: &[CardRow], width: usize) -> Vec<CardRow> {
+    let columns = columns(rows);
+    let names = columns.iter().find(|column| column[0].trim_end() == "NAME");
+
     let mut parts: Vec<Vec<String>> = Vec::new();
-    let mut used = 0;
-    for column in columns(rows) {
-        let column_w = column[0].chars().count();
-        used += COLUMN_GAP.len() + column_w;
-        match parts.last_mut() {
-            Some(part) if used <= width => {
-                for (text, cell) in part.iter_mut().zip(column) {
-                    text.extend([COLUMN_GAP, &cell]);
-                }
-            }
-            _ => {
-                parts.push(column);
-                used = column_w;
-            }
+    for column in &columns {
+        if let Some(part) = parts.last_mut()
+            && let Some(wider) = joined(part, column, width)
+        {
+            *part = wider;
+            continue;
         }
+
+        // A continuation repeats the names if they fit, so that each value keeps its object.
+        let earlier_names = names.filter(|names| !parts.is_empty() && *names != column);
+        let named = earlier_names.and_then(|names| joined(names, column, width));
+        parts.push(named.unwrap_or_else(|| column.clone()));
     }
 
     let mut folded = Vec::new();
@@ -53,6 +53,13 @@ fn fold_table(rows: &[CardRow], width: usize) -> Vec<CardRow> {
             .extend(rows.iter().zip(part).map(|(row, text)| row.with_text(text.trim_end().into())));
     }
     folded
+}
+
+/// Puts two columns side by side, unless they would be wider than `width`.
+fn joined(left: &[String], right: &[String], width: usize) -> Option<Vec<String>> {
+    let lines = left.iter().zip(right).map(|(left, right)| format!("{left}{COLUMN_GAP}{right}"));
+    let lines = Vec::from_iter(lines);
+    (lines[0].chars().count() <= width).then_some(lines)
 }
 
 /// Returns the cells of each column, padded to the same width.

@@ -47,8 +47,14 @@ fn a_wide_table_is_folded_instead_of_shrunk() {
     let layout = layout(WIDE_NODES, &[], PROJECTOR, CardSpace::Half);
     assert!(layout.font_size >= 18.0 && !layout.overflows, "{layout:?}");
 
-    let shown = layout.rows.iter().flat_map(|row| row.text.split_whitespace());
-    assert_eq!(shown.count(), WIDE_NODES.split_whitespace().count());
+    for line in WIDE_NODES.lines() {
+        let (name, values) = line.split_once(' ').unwrap();
+        let own_rows = layout.rows.iter().filter_map(|row| row.text.strip_prefix(name));
+        assert!(
+            own_rows.flat_map(str::split_whitespace).eq(values.split_whitespace()),
+            "{layout:?}"
+        );
+    }
 }
 
 #[test]
@@ -83,6 +89,13 @@ fn output_that_names_nothing_scrolls_and_loses_no_text() {
         let shown = String::from_iter(layout.rows.iter().map(|row| row.text.trim()));
         assert!(layout.overflows && shown == output.replace('\n', ""));
     }
+}
+
+#[test]
+fn a_deeply_indented_word_gets_no_blank_row() {
+    let word = "x".repeat(40);
+    let layout = layout(&format!("{:30}{word}", ""), &[], PHONE, CardSpace::Lines(5));
+    assert!(layout.rows.iter().all(|row| !row.text.trim().is_empty()), "{layout:?}");
 }
 
 #[test]

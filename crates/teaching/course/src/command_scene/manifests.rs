@@ -18,10 +18,8 @@ const INITIAL_NAMESPACES: &str = "default kube-system kube-public kube-node-leas
 pub(crate) struct DeckCommands<'a> {
     /// The indexes of the sections with a command that applies a file.
     applying_sections: BTreeSet<usize>,
-    /// The words of the commands that create an object, which include its name.
-    creating_words: BTreeSet<&'a str>,
-    /// The words of the commands that create a namespace.
-    namespaces: BTreeSet<&'a str>,
+    /// The kind that each command creates, paired with each of its words, one of which is the name.
+    created: BTreeSet<(&'a str, &'a str)>,
 }
 
 /// A manifest that gets a press.
@@ -39,24 +37,20 @@ pub(super) struct OwnManifest {
 impl<'a> DeckCommands<'a> {
     pub fn read(nodes: &'a [TextNode], sections: &[ChapterSection]) -> DeckCommands<'a> {
         let mut applying_sections = BTreeSet::new();
-        let mut creating_words = BTreeSet::new();
-        let mut namespaces = BTreeSet::new();
+        let mut created = BTreeSet::new();
         for (index, section) in sections.iter().enumerate() {
             for node in visible_blocks(&nodes[section.text.clone()]) {
                 let TextNode::Commands(block) = node else { continue };
                 for words in block.script.lines().map(commands::words) {
                     if has_word(&words, "apply create") && has_word(&words, "-f --filename -k") {
                         applying_sections.insert(index);
-                    } else if has_word(&words, "create run expose") {
-                        if has_word(&words, "namespace ns") {
-                            namespaces.extend(&words);
-                        }
-                        creating_words.extend(words);
+                    } else if let Some(kind) = created_kind(&words) {
+                        created.extend(words.into_iter().map(|word| (kind, word)));
                     }
                 }
             }
         }
-        DeckCommands { applying_sections, creating_words, namespaces }
+        DeckCommands { applying_sections, created }
     }
 
     /// Reads a block of the section with this index, if it has whole objects of built-in kinds that no
@@ -75,7 +69,7 @@ impl<'a> DeckCommands<'a> {
             let field = |path: &[&str]| document.value.at(path).and_then(Json::as_str);
             let kind = kind_named(field(&["kind"])?)?;
             let name = field(&["metadata", "name"])?;
-            if self.creating_words.contains(name) {
+            if self.created.contains(&(kind.singular, name)) {
                 return None;
             }
             let namespace = field(&["metadata", "namespace"]).map(str::to_owned);
@@ -85,7 +79,7 @@ impl<'a> DeckCommands<'a> {
         let (kind, name, namespace) = objects.into_iter().next()?;
         let is_missing = |namespace: &String| {
             !is_among(namespace, INITIAL_NAMESPACES)
-                && !self.namespaces.contains(namespace.as_str())
+                && !self.created.contains(&("namespace", namespace.as_str()))
         };
         Some(OwnManifest {
             text,
@@ -93,5 +87,15 @@ impl<'a> DeckCommands<'a> {
             missing_namespace: namespace.filter(is_missing),
             is_immutable: matches!(kind, "pod" | "job"),
         })
+    }
+}
+
+/// Returns the singular name of the kind that a command creates without a file.
+fn created_kind(words: &[&str]) -> Option<&'static str> {
+    let verb = words.iter().position(|word| is_among(word, "create run expose"))?;
+    match words[verb] {
+        "run" => Some("pod"),
+        "expose" => Some("service"),
+        _ => words[verb..].iter().find_map(|word| Some(kind_named(word)?.singular)),
     }
 }

@@ -343,6 +343,14 @@ fn a_manifest_is_left_to_the_commands_that_create_its_objects() {
 }
 
 #[test]
+fn a_manifest_is_applied_although_another_kind_gets_its_name() {
+    for command in ["kubectl expose pod web --port=80", "kubectl create configmap web"] {
+        let slide = format!("```sh\n{command}\n```");
+        check_presses(&[POD, &slide], &["kubectl apply -f pod-web.yaml", command]);
+    }
+}
+
+#[test]
 fn a_manifest_that_cannot_work_or_whose_slide_names_a_scene_is_not_applied() {
     check_presses(&[&POD.replace("Pod", "Certificate")], &[]);
     check_presses(&[&POD.replace("nginx", "'<your-image>'")], &[]);
