@@ -38,7 +38,7 @@ test("a section's scene leaves the reader's cluster alone, and notes can be pres
   await page.locator(".present-heading h1", { hasText: "Lab" }).waitFor();
   await page.locator(".text-slide").getByText("kubectl get configmap").waitFor();
   await page.keyboard.press("PageDown");
-  await advanceUntil(page, page.locator(".stage").getByText("NotFound").first());
+  await advanceUntil(page, page.locator(".stage-card", { hasText: "NotFound" }));
   await page.keyboard.press("Shift+PageUp");
   await page.locator(".text-slide").getByText("One agent on each node").waitFor();
   await page.keyboard.press("PageDown");
