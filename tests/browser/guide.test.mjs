@@ -136,7 +136,8 @@ test("turning a phone keeps the task in view", async (t) => {
   // The scroll event comes with the next frame. After the click, it would select the passage at the reading line.
   await page.locator(".exercise .eyebrow").scrollIntoViewIfNeeded();
   await page.evaluate(() => new Promise(requestAnimationFrame));
-  await page.locator(".exercise .eyebrow").click();
+  // Playwright's own click may scroll once more.
+  await page.locator(".exercise .eyebrow").dispatchEvent("click");
 
   for (const viewport of [{ width: PHONE.height, height: PHONE.width }, PHONE]) {
     await page.setViewportSize(viewport);
