@@ -34,6 +34,16 @@ pub fn remove(name: &str) {
     }
 }
 
+/// Returns a value that [`set_in_session`] has stored.
+pub fn get_from_session(name: &str) -> Option<String> {
+    read(session_storage(), &prefixed(name))
+}
+
+/// Stores a value that outlasts a reload, but that no other tab sees. Does nothing if storage is full.
+pub fn set_in_session(name: &str, value: &str) {
+    write(session_storage(), name, value);
+}
+
 fn read(storage: Option<Storage>, key: &str) -> Option<String> {
     storage?.get_item(key).ok()?
 }
@@ -59,7 +69,7 @@ pub fn session_storage() -> Option<Storage> {
 }
 
 /// Returns `None` in an embedded figure, which must not share state with the full application.
-pub fn storage(is_tab: bool) -> Option<Storage> {
+fn storage(is_tab: bool) -> Option<Storage> {
     if query::is_figure() {
         return None;
     }

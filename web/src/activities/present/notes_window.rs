@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::platform::dom;
 use crate::platform::js::property;
-use crate::platform::storage::storage;
+use crate::platform::storage::session_storage;
 use crate::platform::window_events::use_window_event;
 
 const WINDOW_NAME: &str = "orrery-notes";
@@ -60,7 +60,7 @@ pub fn use_notes_window(
         let notes = notes.clone();
         use_window_event("pagehide", move |_| {
             let is_open = notes.borrow().as_ref().is_some_and(NotesWindow::is_open);
-            if is_open && let Some(storage) = storage(true) {
+            if is_open && let Some(storage) = session_storage() {
                 // If storage is full, the lecturer has to open the notes again.
                 let _ = storage.set_item(LEFT_OPEN, &(Date::now() as u64).to_string());
             }
@@ -120,7 +120,7 @@ fn open_window() -> Option<Window> {
 /// Finds the window again. Looking for one that is gone would open it, so this looks only if it was
 /// open a moment ago.
 fn window_from_before_reload() -> Option<Window> {
-    let storage = storage(true)?;
+    let storage = session_storage()?;
     let left_at: u64 = storage.get_item(LEFT_OPEN).ok()??.parse().ok()?;
     storage.remove_item(LEFT_OPEN).ok()?;
     if Date::now() - left_at as f64 > RELOAD_MS_MAX {

@@ -7,10 +7,10 @@ use protocol::{LECTURES, SECONDS_PER_PRESS, minutes_to_present};
 use yew::prelude::*;
 
 use crate::page::{Action, Bus, LectureState, PresentAction, Route};
-use crate::platform::storage::storage;
+use crate::platform::storage;
 
-/// The entry in `sessionStorage` that exists while the short route is chosen.
-const ONE_HOUR: &str = "orrery:one-hour-route";
+/// The entry in `sessionStorage` that says whether the short route is chosen.
+const IS_ONE_HOUR: &str = "one-hour-route";
 
 /// Renders the length of the built-in lecture that has these slides, with the first lecture's choice
 /// of route.
@@ -28,7 +28,7 @@ pub fn length(lecture: &LectureState, slides: Range<usize>, bus: &Bus) -> Html {
 
     let choice = |route: Route| {
         let onchange = bus.act.reform(move |_| {
-            remember(route);
+            storage::set_in_session(IS_ONE_HOUR, &(route == Route::OneHour).to_string());
             Action::Present(PresentAction::Route(route))
         });
         html! {
@@ -47,17 +47,8 @@ pub fn length(lecture: &LectureState, slides: Range<usize>, bus: &Bus) -> Html {
 pub fn use_remembered_route(bus: &Bus) {
     let act = bus.act.clone();
     use_effect_with((), move |()| {
-        if storage(true).and_then(|storage| storage.get_item(ONE_HOUR).ok()?).is_some() {
+        if storage::get_from_session(IS_ONE_HOUR).as_deref() == Some("true") {
             act.emit(Action::Present(PresentAction::Route(Route::OneHour)));
         }
     });
-}
-
-fn remember(route: Route) {
-    let Some(storage) = storage(true) else { return };
-    // If storage is full, the lecturer has to choose again after a reload.
-    let _ = match route {
-        Route::OneHour => storage.set_item(ONE_HOUR, ""),
-        Route::Whole => storage.remove_item(ONE_HOUR),
-    };
 }

@@ -6,10 +6,10 @@ use js_sys::Date;
 use yew::prelude::*;
 
 use crate::kit::display::minutes;
-use crate::platform::storage::storage;
+use crate::platform::storage;
 
 /// The entry in `sessionStorage` with the timer's start, so that it outlasts a reload.
-const STARTED_AT: &str = "orrery:timer-started-at";
+const STARTED_AT: &str = "timer-started-at";
 /// Shorter than a second, so that the display skips none.
 const TICK_MS: u32 = 250;
 
@@ -28,7 +28,8 @@ pub fn Timer(props: &TimerProps) -> Html {
     {
         let elapsed_seconds = elapsed_seconds.setter();
         use_effect_with(*started_at_ms, move |&started_at_ms| {
-            let update = move || elapsed_seconds.set(now_ms().saturating_sub(started_at_ms) / 1000);
+            let update =
+                move || elapsed_seconds.set(unix_time_ms().saturating_sub(started_at_ms) / 1000);
             update();
 
             let ticks = Interval::new(TICK_MS, update);
@@ -46,19 +47,17 @@ pub fn Timer(props: &TimerProps) -> Html {
 }
 
 fn saved_start() -> Option<u64> {
-    storage(true)?.get_item(STARTED_AT).ok()??.parse().ok()
+    storage::get_from_session(STARTED_AT)?.parse().ok()
 }
 
 /// Saves the present time as the timer's start, and returns it.
 fn start_now() -> u64 {
-    let started_at_ms = now_ms();
-    if let Some(storage) = storage(true) {
-        // If storage is full, a reload restarts the timer.
-        let _ = storage.set_item(STARTED_AT, &started_at_ms.to_string());
-    }
+    let started_at_ms = unix_time_ms();
+    storage::set_in_session(STARTED_AT, &started_at_ms.to_string());
     started_at_ms
 }
 
-fn now_ms() -> u64 {
+/// Unlike `performance.now()`, this doesn't start again after a reload.
+fn unix_time_ms() -> u64 {
     Date::now() as u64
 }
