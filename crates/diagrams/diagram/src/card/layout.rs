@@ -1,5 +1,7 @@
 //! Fits a card's text to its area, in the largest type that keeps it easy to read.
 
+use std::ops::RangeInclusive;
+
 use protocol::{CardLine, LineChange};
 
 use super::{Card, table};
@@ -23,6 +25,8 @@ const FONT_SIZE_MIN: f64 = 12.0;
 const SCROLL_BAR_W: f64 = 8.0;
 /// How much further the continuation of a wrapped line is indented.
 const HANGING_INDENT: usize = 2;
+/// The most of a row that the indentation of an aligned continuation takes.
+const ALIGNED_INDENT_SHARE_MAX: f64 = 0.6;
 
 /// A card's text, fitted to an area.
 #[derive(Clone, Debug, PartialEq)]
@@ -142,15 +146,18 @@ struct TextSpace {
 impl TextSpace {
     /// Fits a manifest. Its lines wrap only as a last resort, because their indentation matters.
     fn fit_file(&self, rows: &[CardRow]) -> Option<Fitted> {
-        self.unwrapped(rows, FONT_SIZE_MIN).or_else(|| self.wrapped(rows, FONT_SIZE_MIN))
+        self.unwrapped(rows, FONT_SIZE_MIN)
+            .or_else(|| self.wrapped(rows, FONT_SIZE_MIN..=FONT_SIZE_MIN, Continuation::Compact))
     }
 
     /// Fits output. It stays as it was printed if that is readable, and is otherwise rearranged.
     fn fit_output(&self, rows: &[CardRow]) -> Option<Fitted> {
         let readable = READABLE_FONT_SIZE * self.scale;
+        let largest = WRAPPED_FONT_SIZE_MAX * self.scale;
         self.unwrapped(rows, readable)
             .or_else(|| self.unwrapped(&table::fold(rows, usize::MAX), readable))
-            .or_else(|| self.wrapped(rows, WRAPPED_FONT_SIZE_MAX * self.scale))
+            .or_else(|| self.wrapped(rows, readable..=largest, Continuation::Aligned))
+            .or_else(|| self.wrapped(rows, FONT_SIZE_MIN..=largest, Continuation::Compact))
     }
 
     /// Returns the rows in the largest type that fits, unless that is smaller than `font_size_min`.
@@ -161,19 +168,25 @@ impl TextSpace {
         (font_size >= font_size_min).then(|| (rows.to_vec(), font_size))
     }
 
-    /// Returns the wrapped rows in the largest type that fits, up to `font_size_max`.
-    fn wrapped(&self, rows: &[CardRow], font_size_max: f64) -> Option<Fitted> {
+    /// Returns the wrapped rows in the largest of these font sizes that fits.
+    fn wrapped(
+        &self,
+        rows: &[CardRow],
+        font_sizes: RangeInclusive<f64>,
+        continuation: Continuation,
+    ) -> Option<Fitted> {
         // Wrapping only adds rows.
-        let largest = font_size_max.min(self.h / height(rows));
-        let font_sizes = (FONT_SIZE_MIN as u32..=largest as u32).rev().map(f64::from);
-        let mut candidates = font_sizes.map(|size| (wrap(rows, columns(self.w, size)), size));
+        let largest = font_sizes.end().min(self.h / height(rows));
+        let font_sizes = (font_sizes.start().ceil() as u32..=largest as u32).rev().map(f64::from);
+        let mut candidates =
+            font_sizes.map(|size| (wrap(rows, columns(self.w, size), continuation), size));
         candidates.find(|(rows, font_size)| height(rows) * font_size <= self.h)
     }
 
     fn scrolling(&self, rows: &[CardRow]) -> Fitted {
         let is_low = self.h < USUAL_AREA.1 / 2.0;
         let font_size = if is_low { FONT_SIZE_MIN } else { SCROLLING_FONT_SIZE * self.scale };
-        (wrap(rows, columns(self.w - SCROLL_BAR_W, font_size)), font_size)
+        (wrap(rows, columns(self.w - SCROLL_BAR_W, font_size), Continuation::Aligned), font_size)
     }
 }
 
@@ -191,19 +204,52 @@ fn height(rows: &[CardRow]) -> f64 {
     rows.iter().map(CardRow::pitch).sum()
 }
 
+/// Where a wrapped line continues.
+#[derive(Clone, Copy)]
+enum Continuation {
+    /// Below its value, so that the keys of `kubectl describe` keep a column of their own.
+    Aligned,
+    /// Near the left edge, which takes the fewest rows.
+    Compact,
+}
+
+impl Continuation {
+    /// Returns the indentation of a line's later rows, which is less than `columns`.
+    fn indent(self, line: &str, columns: usize) -> usize {
+        let below_start = line.len() - line.trim_start().len() + HANGING_INDENT;
+        match self {
+            Continuation::Compact => below_start.min(columns / 4),
+            Continuation::Aligned => {
+                let indent_max = (columns as f64 * ALIGNED_INDENT_SHARE_MAX) as usize;
+                match value_column(line).map(|column| column + HANGING_INDENT) {
+                    Some(below_value) if below_value <= indent_max => below_value,
+                    _ => below_start.min(indent_max),
+                }
+            }
+        }
+    }
+}
+
+/// Returns the column of the value, in a line such as `Image:    nginx`.
+fn value_column(line: &str) -> Option<usize> {
+    let (_, padded_value) = line.split_once(":  ")?;
+    Some(line.chars().count() - padded_value.trim_start().chars().count())
+}
+
 /// Folds the tables, and breaks the other long rows, after a space where possible.
-fn wrap(rows: &[CardRow], columns: usize) -> Vec<CardRow> {
+fn wrap(rows: &[CardRow], columns: usize, continuation: Continuation) -> Vec<CardRow> {
     let columns = columns.max(1);
     let mut wrapped = Vec::new();
 
     for row in table::fold(rows, columns) {
-        let own_indent = row.text.len() - row.text.trim_start().len();
-        let hanging = " ".repeat((own_indent + HANGING_INDENT).min(columns / 4));
+        let hanging = " ".repeat(continuation.indent(&row.text, columns));
 
         let mut indent = "";
         let mut rest = row.text.as_str();
         while let Some((limit, next)) = rest.char_indices().nth(columns - indent.len()) {
-            let space = rest[..limit].rfind(' ').filter(|at| *at > limit / 3 && next != ' ');
+            // A value starts in the row of its key, even if its first word is too long for that row.
+            let earliest = (limit / 3).max(hanging.len() - indent.len());
+            let space = rest[..limit].rfind(' ').filter(|at| *at > earliest && next != ' ');
             let (start, end) = rest.split_at(space.unwrap_or(limit));
             // A deep indentation would otherwise become a blank row.
             if !start.trim().is_empty() {
