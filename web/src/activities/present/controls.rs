@@ -34,8 +34,8 @@ pub fn controls(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
             t!("present-position", number = 1_usize, count = 1_usize)
         }
         Some(lecture) => {
-            let number = lecture.position.slide + 1;
-            t!("present-position", number, count = lecture.slide_range().end)
+            let (number, count) = lecture.slide_number_and_count();
+            t!("present-position", number, count)
         }
         None => t!("present-scenes").into(),
     };

@@ -38,6 +38,18 @@ impl LectureState {
         (self.slide_range().start..slide).rfind(|earlier| self.is_on(self.route, *earlier))
     }
 
+    /// Returns the current slide's number and that of the last one, counted along the chosen route. A
+    /// slide that the route skips is counted within the whole lecture.
+    pub fn slide_number_and_count(&self) -> (usize, usize) {
+        let range = self.slide_range();
+        let slides = self.slides_on(self.route, range.clone());
+        match slides.iter().position(|slide| *slide == self.position.slide) {
+            // The second lecture continues the numbers of the first.
+            Some(index) => (range.start + index + 1, range.start + slides.len()),
+            None => (self.position.slide + 1, range.end),
+        }
+    }
+
     /// Returns how many presses these slides of a built-in lecture take.
     pub fn press_count(&self, slides: &[usize]) -> usize {
         let scenes = slides.iter().filter_map(|slide| self.scene_of(*slide));
@@ -97,6 +109,15 @@ mod tests {
     #[test]
     fn the_second_lecture_stays_whole() {
         check(Route::OneHour, 20, Move::NextSlide, Some(21));
+    }
+
+    #[test]
+    fn slides_are_counted_along_the_route() {
+        let numbers = |route, slide| lecture_at(route, slide).slide_number_and_count();
+        assert_eq!(numbers(Route::Whole, 8), (9, 20));
+        assert_eq!(numbers(Route::OneHour, 8), (5, 9));
+        assert_eq!(numbers(Route::OneHour, 5), (6, 20));
+        assert_eq!(numbers(Route::OneHour, 20), (21, 28));
     }
 
     #[test]
