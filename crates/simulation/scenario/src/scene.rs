@@ -81,6 +81,9 @@ pub struct SceneStep {
     pub pauses: bool,
     /// Whether its commands may fail.
     pub may_fail: bool,
+    /// How many of its first actions only prepare files. They take no time to read, because the room
+    /// doesn't see them. Only a live scene has any.
+    pub setup_count: usize,
     /// The two sides, if the step shows two futures. Its first action is the change.
     pub futures: Option<StepFutures>,
     /// What the sentence claims. Only [`Scene::verify`] evaluates these.

@@ -30,6 +30,8 @@ pub struct StageOutline {
     /// Whether the stage runs nothing and turns to a question or a manifest, so that an earlier
     /// stage's command isn't shown with it.
     pub hides_command: bool,
+    /// The commands that only prepare files for the stage's last one. The room doesn't see them.
+    pub setup: Vec<String>,
     /// The time at which the stage starts.
     pub start: Micros,
     /// The time at which it ends, and the clock stops.

@@ -28,6 +28,15 @@ pub fn is_query(line: &str) -> bool {
     commands.iter().any(asks) && commands.iter().filter(|command| command.is_api_client()).all(asks)
 }
 
+/// Returns whether a line only writes files from here-documents, or creates and enters directories.
+pub(super) fn only_prepares_files(line: &str) -> bool {
+    let prepares = |command: &Invocation| match command.program.as_str() {
+        "cat" => command.operands.is_empty(),
+        program => matches!(program, "mkdir" | "cd"),
+    };
+    Invocation::all_in(line).iter().all(prepares)
+}
+
 /// Returns whether a line is meant to run until it's interrupted.
 pub(super) fn is_watch(line: &str) -> bool {
     let watches = |command: &Invocation| match (command.program.as_str(), command.kubectl_verb()) {

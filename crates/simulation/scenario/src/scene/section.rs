@@ -100,7 +100,7 @@ impl Section {
 
     /// Adds what a stage does to `steps`, and returns what it shows.
     fn read_stage(&mut self, fields: Fields<'_>, defaults: &StepDefaults) -> StageOutline {
-        let step = read_actions(&fields, defaults);
+        let mut step = read_actions(&fields, defaults);
         if self.outline.is_live && (step.follows || step.futures.is_some()) {
             let key = if step.follows { "follow" } else { "futures" };
             fields.report_error(key, format!("a live scene can't have {key:?}"));
@@ -118,6 +118,11 @@ impl Section {
         let mut outline =
             StageOutline { shows_summary, ..stage::read(&fields, &self.outline, &inherited) };
 
+        if self.outline.is_live {
+            outline.setup = setup_commands(&step);
+            step.setup_count = outline.setup.len();
+        }
+
         let has_room = outline.card.is_none() && step.futures.is_none();
         if has_room
             && fields.has("run")
@@ -132,6 +137,16 @@ impl Section {
         self.steps.push(step);
         outline
     }
+}
+
+/// Returns the commands at the start of a stage that only prepare files for its last action.
+fn setup_commands(step: &SceneStep) -> Vec<String> {
+    let Some((_, earlier)) = step.timeline.split_last() else { return Vec::new() };
+    let setup = earlier.iter().map_while(|event| match &event.what {
+        TimelineEvent::Run(line) if commands::only_prepares_files(line) => Some(line.to_string()),
+        _ => None,
+    });
+    setup.collect()
 }
 
 /// Counts a file's stages without reading them.
@@ -178,6 +193,7 @@ fn read_actions(fields: &Fields<'_>, defaults: &StepDefaults) -> SceneStep {
         follows: fields.flag("follow"),
         pauses: fields.flag("pause"),
         may_fail: fields.flag("fails") || defaults.is_failure,
+        setup_count: 0,
         futures: fields.object("futures").and_then(futures::read),
         checks: fields.objects("checks").into_iter().filter_map(file::check).collect(),
         passage: chapter::read_prose(fields, "passage"),

@@ -42,6 +42,23 @@ fn only_the_text_is_required() {
 }
 
 #[test]
+fn a_live_scene_prepares_its_files_unseen_and_without_a_pause() {
+    let steps = [
+        r#"run: ["cat > a.txt <<'EOF'\nkubectl\nEOF", kubectl get pods]"#,
+        "run: [cat a.txt, kubectl get pods]",
+        "run: mkdir demo",
+    ];
+    let scene = Scene::parse(&file(&steps).replace("scene:\n", "scene:\n  live: true\n")).unwrap();
+
+    let setup = Vec::from_iter(scene.stages(0).map(|(_, stage)| stage.setup.join(";")));
+    assert_eq!(setup, ["cat > a.txt <<'EOF'\nkubectl\nEOF", "", ""]);
+
+    let timed = scene.timed().unwrap();
+    let second_command_at = |stage: usize| timed.steps[stage].timeline[1].at;
+    assert!(second_command_at(0) < second_command_at(1));
+}
+
+#[test]
 fn an_error_names_its_line() {
     for (step, words) in [
         ("run: ls", "\"text\" is missing"),

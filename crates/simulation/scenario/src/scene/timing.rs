@@ -170,6 +170,7 @@ impl Trial {
         for (index, event) in step.timeline.iter().enumerate() {
             self.run_until(match step.timing {
                 Timing::Sequence { .. } if index == 0 => start + LEAD_IN,
+                Timing::Sequence { .. } if index <= step.setup_count => self.cluster.now(),
                 Timing::Sequence { .. } => self.cluster.now() + READING_TIME,
                 Timing::Fixed | Timing::OpenEnded => start + event.at,
             })?;
