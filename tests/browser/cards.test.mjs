@@ -31,13 +31,11 @@ function measure() {
 }
 
 /**
- * Goes to the next stage, because the one that a visit opens keeps the shape of its still.
+ * Waits until the page has drawn the stage that a link has opened.
  * @param {import("playwright-core").Page} page
  */
-async function leaveStill(page) {
-  await advanceUntil(page, page.locator(".part-ring").first());
-  await keys(page, "PageDown");
-  await advanceUntil(page, page.locator(".stage:not(.has-pane) .part-ring").first());
+async function awaitStage(page) {
+  await advanceUntil(page, page.locator(".stage .part-ring").first());
   await advance(page, 1);
 }
 
@@ -57,8 +55,13 @@ for (const size of SIZES) {
   test(`at ${size.width}x${size.height}, the diagram keeps its box through a step's cards, a drain and long output`, async () => {
     const opened = await open("#scene/cluster/1/2", size);
     const { page } = opened;
-    await leaveStill(page);
+    await awaitStage(page);
     const { diagram } = await page.evaluate(measure);
+
+    await keys(page, "PageDown");
+    await advanceUntil(page, () => page.url().endsWith("/1/3"));
+    await advance(page, 1);
+    assert.deepEqual((await page.evaluate(measure)).diagram, diagram);
 
     await keys(page, "PageDown");
     await advanceUntil(page, page.locator(".card-row.is-named").first());
@@ -72,15 +75,28 @@ for (const size of SIZES) {
   });
 }
 
-test("in a step without cards, output opens beside the diagram, and Close gives the width back", async () => {
+test("in a step without cards, typing makes room, output and Next move nothing, and Close gives the width back", async () => {
   const { page } = await open("#scene/cluster/3", SIZES[0]);
-  await leaveStill(page);
+  await advanceUntil(page, page.locator(".present-steps button").nth(1));
+  // The step that a link opens keeps the shape of its still.
+  await page.locator(".present-steps button").nth(1).click();
+  await advanceUntil(page, page.locator(".stage:not(.has-pane) .part-ring").first());
+  await advance(page, 1);
   const before = await page.evaluate(measure);
 
-  await improvise(page, "kubectl drain node-1 --ignore-daemonsets --force", "drained");
+  await page.locator("#present-command").fill("k");
+  await page.locator(".stage-card").waitFor();
   const { diagram, isClear } = await page.evaluate(measure);
   assert.ok(isClear);
   assert.deepEqual([diagram.y, diagram.bottom], [before.diagram.y, before.diagram.bottom]);
+
+  await improvise(page, "kubectl drain node-1 --ignore-daemonsets --force", "drained");
+  assert.deepEqual((await page.evaluate(measure)).diagram, diagram);
+
+  await keys(page, "PageDown");
+  await advanceUntil(page, () => page.url().endsWith("/2/2"));
+  await advance(page, 1);
+  assert.deepEqual((await page.evaluate(measure)).diagram, diagram);
 
   await page.locator("#close-output").click();
   await page.locator(".stage-card").waitFor({ state: "detached" });

@@ -28,7 +28,7 @@ test("a section's scene leaves the reader's cluster alone, and notes can be pres
   assert.deepEqual(await violations(page), []);
   await scene.locator("#present-command").fill("kubectl create configmap from-scene");
   await page.keyboard.press("Enter");
-  await scene.getByText("configmap/from-scene created").waitFor();
+  await scene.locator(".present-last", { hasText: "configmap/from-scene created" }).waitFor();
 
   await press(page, "Next: Lab");
   await press(page, "Run");

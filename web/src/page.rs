@@ -7,6 +7,7 @@ mod activity;
 mod author;
 mod browser;
 mod bus;
+mod card_space;
 mod class;
 mod conceal;
 mod destination;

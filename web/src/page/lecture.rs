@@ -77,6 +77,11 @@ impl Position {
     pub fn start_of(slide: usize) -> Position {
         Position { slide, step: 0, stage: 0 }
     }
+
+    /// Returns whether both are stages of the same step.
+    pub(super) fn is_in_step_of(self, other: Position) -> bool {
+        (self.slide, self.step) == (other.slide, other.step)
+    }
 }
 
 /// A way to move through a lecture.

@@ -395,6 +395,7 @@ impl Page {
         }
 
         self.present.close_panels();
+        self.present.card_opened_at = None;
         self.present.overlay = None;
         if before == Screen::Teach && self.dialogs.open.is_none() {
             self.dialogs.share = ShareState::default();

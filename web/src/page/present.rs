@@ -35,9 +35,11 @@ pub struct PresentState {
     /// The ID of the user's first command since the stage or the screen changed, or the output was
     /// closed. Only the output from that command on may appear beside the diagram.
     pub first_improvised: Option<u32>,
+    /// The stage at which the user has opened a card, in a step that has none of its own.
+    pub card_opened_at: Option<Position>,
     /// The file of a scene that is about to open in the editor.
     pub copied_scene: Option<Rc<str>>,
-    /// The still that the page has taken over from, until the user moves on.
+    /// The still that the page has taken over from, until the user leaves its step.
     pub still: Option<Still>,
 }
 
@@ -48,6 +50,9 @@ impl PresentState {
         self.shows_editor = false;
         self.first_improvised = None;
         self.copied_scene = None;
+
+        // The diagram keeps its box for the whole step.
+        self.card_opened_at.take_if(|opened_at| !opened_at.is_in_step_of(self.lecture.position));
     }
 }
 
@@ -83,7 +88,9 @@ pub enum PresentAction {
     NotesWindow(bool),
     /// Opens an overlay, or closes it.
     Overlay(Option<Overlay>),
-    /// Closes the output of the user's commands.
+    /// Makes room for the output of the user's commands, for the rest of the step.
+    OpenOutput,
+    /// Closes that output.
     CloseOutput,
     /// Shows or hides the lesson's text.
     LessonText(bool),
@@ -120,10 +127,11 @@ impl Page {
             PresentAction::Move(movement)
                 if self.lecture().is_some() && !self.navigation.is_opening() =>
             {
-                self.present.still = None;
+                self.present.lecture.go(movement);
                 // A slide's text opens no stage, which would close them.
                 self.present.close_panels();
-                self.present.lecture.go(movement);
+                let position = self.present.lecture.position;
+                self.present.still.take_if(|still| !still.position().is_in_step_of(position));
                 if movement == Move::Reset {
                     self.present.lecture.reset_below_text(open);
                 }
@@ -156,7 +164,11 @@ impl Page {
                 }
                 self.present.overlay = overlay;
             }
-            PresentAction::CloseOutput => self.present.first_improvised = None,
+            PresentAction::OpenOutput => self.open_card(),
+            PresentAction::CloseOutput => {
+                self.present.first_improvised = None;
+                self.present.card_opened_at = None;
+            }
             PresentAction::LessonText(is_shown) => self.present.shows_lesson_text = is_shown,
             PresentAction::ForgetLink => self.present.link = None,
             PresentAction::Spotlight(is_on) => self.present.spotlight = is_on,

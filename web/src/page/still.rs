@@ -16,12 +16,21 @@ pub struct Still {
     pub pick: Option<usize>,
 }
 
+impl Still {
+    /// Returns the stage's place in the built-in lecture, which has a slide for each scene.
+    pub(super) fn position(self) -> Position {
+        let SceneAddress { scene, step, stage } = self.address;
+        Position { slide: scene, step, stage }
+    }
+}
+
 impl Page {
-    /// Returns the size to lay the diagram out for, as long as it stands in for a still.
+    /// Returns the size to lay the figure out for, during the step in which it took over from a still.
     pub fn still_pane(&self) -> Option<Size> {
         let still = self.present.still?;
-        let is_same = self.activity.scene()?.address == still.address;
-        if is_same && !self.layout.shows_manifest { still.pane } else { None }
+        let open = self.activity.scene()?.address;
+        let is_same_step = (open.scene, open.step) == (still.address.scene, still.address.step);
+        if is_same_step && !self.layout.shows_manifest { still.pane } else { None }
     }
 
     /// Returns whether the page has caught up with a still.
@@ -38,17 +47,16 @@ impl Page {
     /// Goes to the end of a still's stage. Playing that stage would turn the picture back.
     pub(super) fn continue_from(&mut self, still: Still) {
         let previous = self.present.still.replace(still);
-        let SceneAddress { scene, step, stage } = still.address;
         let lecture = &mut self.present.lecture;
         if let Some(choice) = still.pick {
-            lecture.picks.insert(scene, choice);
+            lecture.picks.insert(still.address.scene, choice);
         }
         if previous.is_some_and(|previous| previous.address == still.address) {
             return;
         }
 
         lecture.request = Some(SceneCommand::Restore(still.address));
-        let position = Position { slide: scene, step, stage };
+        let position = still.position();
         if std::mem::replace(&mut lecture.position, position) != position {
             self.record_slide();
         }
@@ -60,17 +68,18 @@ mod tests {
     use protocol::{SceneMessage, SceneOutline, SceneStatus, StageOutline, StepOutline};
 
     use super::*;
+    use crate::page::{Move, PresentAction};
 
     fn still(stage: usize) -> Still {
         let address = SceneAddress { scene: 0, step: 0, stage };
         Still { address, pane: Some(Size { w: 390.0, h: 500.0 }), pick: None }
     }
 
-    /// Opens the first of two stages, which end at the times 10 and 20.
+    /// Opens the first of two steps. Each has two stages, which end at the times 10 and 20.
     fn page() -> Page {
         let stages =
             [0, 10].map(|start| StageOutline { start, end: start + 10, ..Default::default() });
-        let steps = vec![StepOutline { stages: stages.into(), ..Default::default() }];
+        let steps = vec![StepOutline { stages: stages.into(), ..Default::default() }; 2];
 
         let mut page = Page::default();
         page.scene_changed(SceneMessage::Outline(vec![SceneOutline {
@@ -112,12 +121,17 @@ mod tests {
     }
 
     #[test]
-    fn only_the_stage_of_the_still_keeps_its_layout() {
+    fn only_the_step_of_the_still_keeps_its_layout() {
         let mut page = page();
         page.continue_from(still(0));
         assert_eq!(page.still_pane(), still(0).pane);
 
+        page.apply_present(PresentAction::Move(Move::Next));
         page.continue_scene(still(1).address, None);
+        assert_eq!(page.still_pane(), still(0).pane);
+
+        page.apply_present(PresentAction::Move(Move::Next));
+        page.continue_scene(SceneAddress { scene: 0, step: 1, stage: 0 }, None);
         assert_eq!(page.still_pane(), None);
     }
 }

@@ -54,13 +54,18 @@ impl Card {
         };
         let lines = Vec::from_iter(output.trim_end().lines().map(read_line));
 
-        (!lines.is_empty()).then(|| Card {
+        (!lines.is_empty()).then(|| Card { lines, ..Card::awaiting_output() })
+    }
+
+    /// Returns a card for output, on which nothing has been printed.
+    pub fn awaiting_output() -> Card {
+        Card {
             title: t!("stage-card-output").into(),
-            lines,
+            lines: vec![CardLine::Gap { indent: 0 }],
             excerpt: None,
             colored_words: Vec::new(),
             is_output: true,
-        })
+        }
     }
 
     fn of_manifest(file: &str, lines: &[CardLine]) -> Card {

@@ -22,20 +22,23 @@ const LINE_CHARS_MAX: usize = 104;
 ///
 /// `pane` is the size that the figure is laid out for, if that isn't its size on the screen.
 pub fn card_area(page: &Page, bus: &Bus, pane: Option<Size>) -> Html {
-    let entry = shown_output(page);
-    let is_improvised = improvised_output(page).is_some();
+    let entry = output_for_card(page);
+    let can_close = page.has_opened_card() || improvised_output(page).is_some();
     let output = entry.map(output_of).unwrap_or_default();
-    let card = match page.open_stage() {
+    let mut card = match page.open_stage() {
         Some(stage) if entry.is_none() || page.stage_command().is_some() => {
             Card::of_stage(stage, &output)
         }
         _ => Card::of_output(&output),
     };
+    if card.is_none() && page.has_opened_card() {
+        card = Some(Card::awaiting_output());
+    }
 
     html! {
         <CardArea space={card_space(page)} {pane} card={card.map(Rc::new)}
             has_failed={entry.is_some_and(Entry::has_failed)} shows_end={entry.is_some_and(|entry| entry.code != Some(0))}
-            onclose={is_improvised.then(|| on_click(bus, PresentAction::CloseOutput))} />
+            onclose={can_close.then(|| on_click(bus, PresentAction::CloseOutput))} />
     }
 }
 
@@ -44,36 +47,38 @@ pub fn figure_areas(page: &Page, figure: Size) -> FigureAreas {
     FigureAreas::new(figure, card_space(page))
 }
 
-/// Returns the size to lay the diagram out for, as long as the figure stands in for a still.
+/// Returns the size to lay the diagram out for, as long as the figure has a still's shape.
 pub fn diagram_pane(page: &Page) -> Option<Size> {
     Some(figure_areas(page, page.still_pane()?).diagram_size())
 }
 
-/// Returns the space that the step has reserved, or else the space that some output needs.
+/// Returns the step's space for a card. A cluster that has no steps makes room when output needs it.
 fn card_space(page: &Page) -> Option<CardSpace> {
-    let mut reserved = page.open_stage().and_then(|stage| stage.card_space);
-    if page.run.time.is_split() {
-        // Two futures need the whole figure.
-        reserved = None;
+    if page.lecture().is_some() {
+        return page.step_card_space();
     }
 
     // An article's figure is so narrow that the usual share would break words.
-    let is_in_article = query::is_figure() && page.activity.scene().is_none();
-    let improvised = if is_in_article { CardSpace::Half } else { CardSpace::IMPROVISED };
-    reserved.or_else(|| shown_output(page).and(Some(improvised)))
+    let space = if query::is_figure() { CardSpace::Half } else { CardSpace::IMPROVISED };
+    output_for_card(page).and(Some(space))
 }
 
 /// Returns the ID of the command whose output the card shows.
 pub fn shown_id(page: &Page) -> Option<u32> {
-    shown_output(page).map(|entry| entry.id)
+    card_space(page).and(output_for_card(page)).map(|entry| entry.id)
 }
 
-fn shown_output(page: &Page) -> Option<&Entry> {
+/// Returns whether some output needs a card, in a step that has no space for one.
+pub(super) fn has_hidden_output(page: &Page) -> bool {
+    card_space(page).is_none() && output_for_card(page).is_some()
+}
+
+fn output_for_card(page: &Page) -> Option<&Entry> {
     improvised_output(page).or_else(|| page.stage_command()).or_else(|| scene_error(page))
 }
 
-/// Returns the user's last command, once one of theirs has printed more than fits beside it. The
-/// following ones use the card too, so that the diagram doesn't move back and forth.
+/// Returns the user's last command, if they have opened the card, or once one of their commands has
+/// printed more than fits beside it. The following ones use the card too.
 fn improvised_output(page: &Page) -> Option<&Entry> {
     let first_id = page.present.first_improvised?;
     let entries = &page.terminal.tab().entries;
@@ -83,7 +88,9 @@ fn improvised_output(page: &Page) -> Option<&Entry> {
     let is_users = page.scene_command().is_none_or(|command| command.id != last.id);
     // A question's choices cover the command line.
     let has_choices = page.emphasized_stage().is_some_and(|stage| stage.prediction.is_some());
-    let needs_card = has_choices || improvised.iter().any(|entry| inline_output(entry).is_none());
+    let needs_card = page.has_opened_card()
+        || has_choices
+        || improvised.iter().any(|entry| inline_output(entry).is_none());
     (is_users && needs_card && commands_elsewhere(page) == 0).then_some(last)
 }
 

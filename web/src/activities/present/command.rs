@@ -10,14 +10,14 @@ use protocol::{Command, FollowCommand, FuturesCommand, TerminalCommand, TimeComm
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::card::inline_output;
-use super::{choices, notices, on_move, skip_wait};
+use super::card::{has_hidden_output, inline_output};
+use super::{choices, notices, on_click, on_move, skip_wait};
 use crate::kit::display::minutes;
 use crate::kit::icon::{self, icon};
 use crate::kit::readline::History;
 use crate::page::terminal::entry::Entry;
 use crate::page::terminal::screen::{TerminalActivity, TerminalScreen};
-use crate::page::{Action, Bus, LayoutAction, Move, Page};
+use crate::page::{Action, Bus, LayoutAction, Move, Page, PresentAction};
 use crate::places::history::bookmarks;
 use crate::places::terminal::{asks_for_command, shown_command};
 use crate::platform::focus::{DIAGRAM, focus};
@@ -46,7 +46,7 @@ pub struct CommandLineProps {
 pub struct SceneLine {
     /// The ID of the scene's own last command.
     command: Option<u32>,
-    /// Whether that command is about something else than the stage.
+    /// Whether that command is about something else than the stage, or only prepares its files.
     hides_command: bool,
     choices: Option<Html>,
     /// What Next is going to undo, or why there is no Next.
@@ -68,9 +68,15 @@ impl SceneLine {
 /// Returns what the open scene changes about the command line.
 pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
     page.activity.scene()?;
+    let command = page.scene_command();
+    let is_setup = page
+        .open_stage()
+        .zip(command)
+        .is_some_and(|(stage, command)| stage.setup.contains(&command.line));
+
     Some(SceneLine {
-        command: page.scene_command().map(|entry| entry.id),
-        hides_command: page.emphasized_stage().is_some_and(|it| it.hides_command),
+        command: command.map(|entry| entry.id),
+        hides_command: is_setup || page.emphasized_stage().is_some_and(|it| it.hides_command),
         choices: choices::choices(page, bus),
         warning: notices::projected_warning(page),
     })
@@ -87,11 +93,6 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
 
     let entry =
         entry.filter(|entry| !scene.is_some_and(|it| it.hides_command && it.has_run(entry)));
-    let inline = entry.filter(|entry| props.on_card != Some(entry.id)).and_then(|entry| {
-        let is_scenes = scene.is_some_and(|scene| scene.has_run(entry));
-        if is_scenes { Some(last_line(entry)) } else { inline_output(entry) }
-    });
-    let failed = entry.filter(|entry| entry.has_failed()).map(|_| "failed");
 
     // The field keeps the focus after Enter, or a corrected command would act as shortcuts. It then
     // stays transparent until the next key, so that the output shows.
@@ -102,8 +103,11 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
         move |event| on_command_key(&event, &prompt)
     };
     let oninput = {
-        let prompt = prompt.clone();
-        move |_| prompt.observe()
+        let (prompt, act) = (prompt.clone(), bus.act.clone());
+        move |_| {
+            prompt.observe();
+            act.emit(Action::Present(PresentAction::OpenOutput));
+        }
     };
     let onblur = {
         let has_run = has_run.setter();
@@ -136,7 +140,7 @@ pub fn CommandLine(props: &CommandLineProps) -> Html {
                 <div class={classes!(choices.is_some().then_some("has-choices"))}>
                     if let Some(entry) = entry {
                         <p class="present-last" role="status">
-                            { command(entry) }<samp class={classes!(failed)}>{ inline.unwrap_or_default() }</samp>
+                            { command(entry) }{ output(entry, props) }
                         </p>
                     } else {
                         <p class="present-last quiet"><span class="for-touch">{ t!("present-hint-touch") }</span></p>
@@ -158,6 +162,19 @@ fn command(entry: &Entry) -> Html {
         Some(comment) => html! { <code class="comment">{ comment }</code> },
         None => html! { <code title={entry.line.clone()}>{ joined_lines(&entry.line) }</code> },
     }
+}
+
+/// Renders as much of a command's output as belongs beside it.
+fn output(entry: &Entry, props: &CommandLineProps) -> Html {
+    let is_scenes = props.scene.as_ref().is_some_and(|scene| scene.has_run(entry));
+    let whole = if is_scenes { None } else { inline_output(entry) };
+
+    if props.on_card == Some(entry.id) {
+        // A screen reader announces this line, but not the card.
+        return html! { <samp class="unseen">{ whole.unwrap_or_default() }</samp> };
+    }
+    let text = whole.unwrap_or_else(|| last_line(entry));
+    html! { <samp class={classes!(entry.has_failed().then_some("failed"))}>{ text }</samp> }
 }
 
 /// Returns the last line that a command itself printed, even if the scene then interrupted it.
@@ -209,15 +226,23 @@ pub fn status(page: &Page, bus: &Bus) -> Html {
 
     // A scene's own command needs the whole line.
     let is_scripted = scene.is_some_and(|status| !status.is_improvised);
-    let follow = shown_command(page).and_then(|entry| entry.follow);
+    let offers_output = has_hidden_output(page);
+    // A phone has no room for both buttons.
+    let follow =
+        if offers_output { None } else { shown_command(page).and_then(|entry| entry.follow) };
     html! {
-        if !is_scripted {
-            { skip_wait::button(page, bus) }
-            { for follow.map(|what| html! { <Follow {what} /> }) }
-            if scene.is_some() {
-                { button("reset", t!("present-reset"), on_move(bus, Move::Reset)) }
+        <>
+            if offers_output {
+                { button("open-output", t!("present-show-output"), on_click(bus, PresentAction::OpenOutput)) }
             }
-        }
+            if !is_scripted {
+                { skip_wait::button(page, bus) }
+                { for follow.map(|what| html! { <Follow {what} /> }) }
+                if scene.is_some() {
+                    { button("reset", t!("present-reset"), on_move(bus, Move::Reset)) }
+                }
+            }
+        </>
     }
 }
 
@@ -271,6 +296,8 @@ fn use_command_prompt(
                 Reader::Program(_) => history.borrow_mut().push(&line),
                 Reader::Question(_) => {}
             }
+            // A line from the history comes without an input event.
+            bus.act.emit(Action::Present(PresentAction::OpenOutput));
             has_run.set(true);
         })
     };

@@ -57,6 +57,10 @@ pub fn sentence(page: &Page) -> String {
         return futures::sentence(futures);
     }
 
+    if let Some(code) = page.unexplained_exit_code() {
+        return t!("present-command-failed", code);
+    }
+
     let summary = page.board(page.view).answer.text.clone();
     match page.present.presentation.now() {
         Some(bookmark) => format!("{}. {summary}", bookmark.name),

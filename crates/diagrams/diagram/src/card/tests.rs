@@ -92,6 +92,32 @@ fn output_that_names_nothing_scrolls_and_loses_no_text() {
 }
 
 #[test]
+fn the_values_of_a_description_wrap_within_their_column() {
+    let field = format!(
+        "Annotations:        {}\n{:20}{}\n  Image:            {}\n",
+        "a".repeat(70),
+        "",
+        "b".repeat(70),
+        "some words ".repeat(8),
+    );
+    for figure in [PROJECTOR, PHONE] {
+        let rows = layout(&field.repeat(20), &[], figure, CardSpace::IMPROVISED).rows;
+        let starts = ["Annotations:        a", "  Image:            s", "                    b"];
+        for row in rows {
+            let indent = row.text.len() - row.text.trim_start().len();
+            let is_first = starts.iter().any(|start| row.text.starts_with(start));
+            assert!(is_first || indent == 22, "{row:?}");
+        }
+    }
+}
+
+#[test]
+fn a_card_without_output_does_not_scroll() {
+    let area = FigureAreas::new(PHONE, Some(CardSpace::IMPROVISED)).card;
+    assert!(!Card::awaiting_output().layout(area).overflows);
+}
+
+#[test]
 fn a_deeply_indented_word_gets_no_blank_row() {
     let word = "x".repeat(40);
     let layout = layout(&format!("{:30}{word}", ""), &[], PHONE, CardSpace::Lines(5));
