@@ -259,6 +259,11 @@ fn include(cx: &mut Cx<'_, '_>) -> Step {
         }
     };
 
+    // The status is that of the script's last command, so without one it must not be the previous status.
+    if script.code.is_empty() {
+        return Step::Done(0);
+    }
+
     if cx.name == "eval" {
         cx.process.include(script);
     } else {
