@@ -456,8 +456,8 @@ fn truncate_warnings(warnings: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// `299 - "text"`, with the quotes and backslashes of the text escaped.
-fn warning_header(text: &str) -> String {
+/// Returns the value of a `Warning` header: `299 - "text"`, with quotes and backslashes escaped.
+pub fn warning_header(text: &str) -> String {
     let escaped = text.replace('\\', "\\\\").replace('"', "\\\"").replace(['\n', '\r'], " ");
     format!("299 - \"{escaped}\"")
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::wire::{Trigger, WatchSpec};
 use api::{KindInfo, Object};
 use apiserver::Needs;
-use apiserver::http::HttpRequest;
+use apiserver::http::{HttpRequest, warning_header};
 use base::{Instant, Str};
 use etcd::Etcd;
 use etcd::members::{MemberState, NoAnswer};
@@ -94,9 +94,9 @@ impl ClusterAccess for Cluster {
     }
 }
 
-/// The `Warning` header that explains a timeout to the terminal's user.
-const WITHOUT_ETCD_WARNING: &str = "299 - \"The API server can't reach etcd. The simulator reports that \
-    at once. A real API server fails only after a long wait, and later crashes.\"";
+/// The warning that explains a timeout to the terminal's user.
+const WITHOUT_ETCD_WARNING: &str = "The API server can't reach etcd. The simulator reports that \
+    at once. A real API server fails only after a long wait, and later crashes.";
 
 impl ApiAccess for Cluster {
     fn is_api_server_running(&self) -> bool {
@@ -133,7 +133,7 @@ impl ApiAccess for Cluster {
             && let Some(timeout) = self.outage_response()
         {
             let mut response = kubectl_response(timeout);
-            response.headers.push(("warning".into(), WITHOUT_ETCD_WARNING.into()));
+            response.headers.push(("warning".into(), warning_header(WITHOUT_ETCD_WARNING).into()));
             return Ok(response);
         }
         send_for_kubectl(self, &http_request(request))
