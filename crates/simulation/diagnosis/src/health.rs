@@ -251,8 +251,8 @@ pub(crate) fn of_request(cluster: &Cluster, object: &Object, failure: &FailedReq
     let explained = read_trace(cluster, trace, client, finding.clone());
 
     // A node only hosts the client, so advice for that Pod would read as the node's own problem.
-    let is_about_guest = object.get::<Node>().is_some() && explained.faults.is_empty();
-    if is_about_guest || refusals::is_outdated(cluster, failure, &explained) {
+    let is_about_hosted_pod = object.get::<Node>().is_some() && explained.faults.is_empty();
+    if is_about_hosted_pod || refusals::is_outdated(cluster, failure, &explained) {
         finding
     } else {
         explained
