@@ -716,11 +716,22 @@ fn start(set: &Settings, name: Str, hostname: &str) -> Start {
 pub fn written_after<'a>(tree: &'a Tree, start: &'a str, time: Instant) -> Vec<&'a str> {
     const PATHS_MAX: usize = 64;
 
-    let mut written: Vec<_> = shell::files::below(tree, start)
+    let mut paths = newest_paths(tree, start, |node| node.time > time);
+    paths.truncate(PATHS_MAX);
+    paths
+}
+
+/// Returns the existing paths below `start` that pass a test, newest first and without that prefix.
+pub fn newest_paths<'a>(
+    tree: &'a Tree,
+    start: &'a str,
+    is_wanted: impl Fn(&shell::files::Node) -> bool,
+) -> Vec<&'a str> {
+    let mut found: Vec<_> = shell::files::below(tree, start)
         .filter(|(path, node)| {
-            node.time > time && node.kind != shell::files::Kind::Gone && !path.is_empty()
+            !path.is_empty() && node.kind != shell::files::Kind::Gone && is_wanted(node)
         })
         .collect();
-    base::sort::by_key(&mut written, |(_, node)| std::cmp::Reverse(node.time));
-    written.into_iter().take(PATHS_MAX).map(|(path, _)| path).collect()
+    base::sort::by_key(&mut found, |(_, node)| std::cmp::Reverse(node.time));
+    found.into_iter().map(|(path, _)| path).collect()
 }

@@ -6,7 +6,7 @@ use api::core::v1::{self, PersistentVolume, Pod};
 use api::{Kind as _, Object};
 use base::{Duration, Instant, Rng, Str};
 use cluster::Cluster;
-use runtime::container::Host;
+use runtime::container::{Host, newest_paths};
 use runtime::machine::HOST;
 use runtime::{Container, ExecIo, Machine, Sandbox};
 use shell::files::{self, Mount, Node, Tree};
@@ -90,24 +90,18 @@ impl<'a> RunningContainer<'a> {
     }
 
     /// Returns the paths of the files that the image is known to add to its base OS, in order.
-    pub fn image_paths(self) -> Vec<Str> {
+    pub fn image_paths(self) -> Vec<&'a str> {
         let image = &self.container.set.image_context.image;
-        let mut paths: Vec<Str> = image.files.iter().map(|(path, _)| path.clone()).collect();
-
-        let built = image.built_files();
-        paths.extend(built.iter().filter(|(_, node)| is_file(node)).map(|(path, _)| path.clone()));
-        paths
+        let described = image.files.iter().map(|(path, _)| path);
+        let built = image.built.iter().flat_map(|built| built.files.iter());
+        let built = built.filter(|(_, node)| is_file(node)).map(|(path, _)| path);
+        described.chain(built).map(Str::as_str).collect()
     }
 
     /// Returns the paths of the files that the container has written outside its volumes, newest first.
-    pub fn written_paths(self) -> Vec<Str> {
+    pub fn written_paths(self) -> Vec<&'a str> {
         // The layer starts with the files of a built image, which are older than the container.
-        let layer = self.container.files.iter();
-        let mut written: Vec<_> =
-            layer.filter(|(_, node)| is_file(node) && node.time >= self.started()).collect();
-
-        base::sort::by_key(&mut written, |(_, node)| std::cmp::Reverse(node.time));
-        written.into_iter().map(|(path, _)| path.clone()).collect()
+        newest_paths(&self.container.files, "", |node| is_file(node) && node.time >= self.started())
     }
 
     /// Returns what is at a path in a volume or the writable layer, leaving out the image's files.

@@ -5,7 +5,6 @@ pub(super) mod history;
 pub(super) mod summary;
 
 use api::core::v1::{Container, Pod, Volume};
-use base::Str;
 use i18n::t;
 use protocol::model::pod::{ContainerFiles, ContainerLane, ContainerRole, FileNames, PodDetail};
 use protocol::{Edge, Item, Kind, Model, StatusIcon, TimeRange};
@@ -104,7 +103,7 @@ fn files(cx: &DiagramContext<'_>, pod: &Pod, container: &Container) -> Option<Co
     })
 }
 
-fn file_names(paths: &[Str]) -> FileNames {
+fn file_names(paths: &[&str]) -> FileNames {
     let names = paths.iter().map(|path| base::path::base_name(path).to_owned());
     FileNames { first: names.take(FILES_MAX).collect(), count: paths.len() as u32 }
 }
