@@ -3,6 +3,7 @@
 mod boxes;
 mod cards;
 mod controls;
+mod files;
 mod labels;
 mod pods;
 mod steel;
@@ -14,6 +15,7 @@ use protocol::StatusIcon;
 pub use boxes::{INNER_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS};
 pub use cards::Card;
 pub use controls::{ASKED, CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob, small_button_width};
+pub use files::{FILE_STYLES, File, file_width};
 pub use labels::Heading;
 pub use pods::{
     PillStyle, STATUS_PILL_H, is_muted, is_system, pill_width, pod_status, short_status,

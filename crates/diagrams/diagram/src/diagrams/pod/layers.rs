@@ -7,8 +7,8 @@ use protocol::model::pod::{ContainerLane, FileNames};
 use crate::area::Area;
 use crate::diagrams::area::model;
 use crate::painter::Painter;
-use crate::shapes::{Heading, Look, PANEL_RADIUS};
-use crate::style::{Ink, T12, T13, T14, T15, T18, T20};
+use crate::shapes::{FILE_STYLES, File, Heading, Look, PANEL_RADIUS, file_width};
+use crate::style::{Ink, T12, T13, T15, T18, T20};
 use crate::text::{fitting_style, width_of};
 
 const LAYER_W_MIN: f64 = 170.0;
@@ -19,8 +19,6 @@ const PADDING: f64 = 9.0;
 /// The height of a layer's first line, which names it.
 const NAME_H: f64 = 22.0;
 const FILE_H_MAX: f64 = 40.0;
-/// The width that a file's icon and padding add to its name.
-const FILE_EXTRA_W: f64 = 38.0;
 
 const REGISTRY_H: f64 = 46.0;
 const REGISTRY_W_MAX: f64 = 240.0;
@@ -87,27 +85,23 @@ fn draw_files(painter: &mut Painter, area: Area, files: &FileNames) {
     let more = |shown: usize| t!("shared-label-more", count = files.count as usize - shown);
 
     // Smaller type is better than leaving out a file.
-    let row_w = |style| -> f64 {
-        files.first.iter().map(|name| width_of(name, style) + FILE_EXTRA_W + GAP).sum()
-    };
-    let large = T14.mono().bold();
-    let style = if row_w(large) - GAP <= row.w { large } else { T12.mono().bold() };
+    let [large, small] = FILE_STYLES;
+    let large_w: f64 = files.first.iter().map(|name| file_width(name, large) + GAP).sum();
+    let style = if large_w - GAP <= row.w { large } else { small };
 
     let mut rest = row;
     let mut shown = 0;
     for name in &files.first {
         let is_last = shown + 1 == files.count as usize;
         let count_w = if is_last { 0.0 } else { GAP + width_of(&more(shown + 1), T12) };
-        let w = width_of(name, style) + FILE_EXTRA_W;
+        let w = file_width(name, style);
         if w + count_w > rest.w {
             break;
         }
 
         let file;
         (file, rest) = rest.split_left(w, GAP);
-        painter.rounded(file, 7.0, "shape-panel");
-        painter.icon((file.x + 16.0, file.center_y()), 17.0, "k-file");
-        painter.label((file.x + 29.0, file.center_y()), w - 29.0, name, style);
+        painter.file(file, File { name, styles: &[style], has_icon: true, is_highlighted: false });
         shown += 1;
     }
 

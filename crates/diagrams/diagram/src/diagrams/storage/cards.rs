@@ -13,7 +13,7 @@ use crate::diagrams::containers::CHEVRON_W;
 use crate::painter::Painter;
 use crate::scene::Scene;
 use crate::shapes::{
-    CONTROL_H, Control, Heading, INNER_RADIUS, KNOB_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS,
+    CONTROL_H, Control, FILE_STYLES, File, Heading, KNOB_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS,
 };
 use crate::style::{Ink, T12, T13, T14, T15, T20, T24};
 use crate::text::{fitting_style, width_of};
@@ -42,7 +42,7 @@ const BASE_H_MIN: f64 = 28.0;
 const BASE_H_MAX: f64 = 50.0;
 /// The share of the height that the disk on another node takes.
 const LEFT_BEHIND_SHARE: f64 = 0.38;
-const FILE_ICON_FROM_W: f64 = 110.0;
+const FILE_ICON_FROM_W: f64 = 124.0;
 /// The space beside the text of a claim or a volume.
 const MARGIN: f64 = 4.0;
 /// The gap between the Retain switch and its label, and that label's height above it.
@@ -56,8 +56,6 @@ const ROOMY_DISK_H: f64 = 170.0;
 const ROOMY_DISK_PADDING: f64 = 13.0;
 
 const VOLUME_KNOB_Y: f64 = 17.0;
-const FILE_PADDING: f64 = 7.0;
-const FILE_ICON_W: f64 = 18.0;
 const NOTE_PADDING_SHARE: f64 = 0.08;
 const NOTE_PADDING_MAX: f64 = 14.0;
 
@@ -459,19 +457,13 @@ fn draw_files(painter: &mut Painter, area: Area, files: &[DiskFile], total: usiz
     for file in &shown {
         let row;
         (row, rest) = rest.split_top(file_h, FILE_GAP);
-        if file.has_outlived_pod {
-            painter.inner_box(row, Look::Ready)
-        } else {
-            painter.rounded(row, INNER_RADIUS, "shape-panel")
-        }
-
-        let mut text = row.inset(FILE_PADDING);
-        if text.w >= FILE_ICON_FROM_W {
-            painter.icon((text.x + FILE_ICON_W / 2.0, row.center_y()), 17.0, "k-file");
-            (_, text) = text.split_left(FILE_ICON_W, FILE_GAP);
-        }
-        let style = fitting_style(&file.name, text.w, &[T14.mono().bold(), T12.mono().bold()]);
-        painter.name((text.x, row.center_y()), text.w, &file.name, style);
+        let shape = File {
+            name: &file.name,
+            styles: &FILE_STYLES,
+            has_icon: row.w >= FILE_ICON_FROM_W,
+            is_highlighted: file.has_outlived_pod,
+        };
+        painter.file(row, shape);
     }
 
     if total > shown.len() {
