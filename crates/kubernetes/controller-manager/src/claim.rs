@@ -33,7 +33,7 @@ pub fn claim_where<'a, K: Kind>(
     cx: &Cx<'a>,
     owner: &'a dyn Resource,
     selector: &'a Selector,
-    may_change_owner: fn(&K) -> bool,
+    may_change_owner: impl Fn(&K) -> bool,
 ) -> Claim<'a, K> {
     let meta = owner.meta();
     let alive = meta.deletion_timestamp.is_none();

@@ -71,13 +71,11 @@ impl Reconcile for StatefulSets {
             return claim::invalid_selector(set).into();
         };
 
-        let claimed = claim::claim::<Pod>(cx, set, &selector);
+        // Matching labels aren't enough: a Pod also needs one of the set's names.
+        let is_member = |pod: &Pod| identity::ordinal_in(set, &pod.metadata.name).is_some();
+        let claimed = claim::claim_where::<Pod>(cx, set, &selector, is_member);
         let mut plan = Plan::settled();
-        let owned: Vec<&Pod> = claimed
-            .owned
-            .into_iter()
-            .filter(|pod| identity::ordinal_in(set, &pod.metadata.name).is_some())
-            .collect();
+        let owned: Vec<&Pod> = claimed.owned.into_iter().filter(|pod| is_member(pod)).collect();
         plan.batch(claimed.writes);
 
         let history = revisions::history(cx, set, &selector, &mut plan);

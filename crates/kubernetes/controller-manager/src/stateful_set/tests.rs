@@ -81,6 +81,25 @@ fn creates_pods_in_order() {
 }
 
 #[test]
+fn adopts_only_pods_with_one_of_its_names() {
+    let mut world = world(r#""replicas": 1"#);
+    for name in ["db", "db-1"] {
+        world.put(object::<Pod>(&format!(
+            r#"{{"metadata": {{"name": "{name}", "namespace": "d", "labels": {{"app": "db"}}}},
+            "spec": {{"containers": []}}}}"#
+        )));
+    }
+
+    // db-0 isn't ready, so the surplus Pod isn't deleted yet.
+    let is_adopted = |name: &str| {
+        let pod = world.api.get::<Pod>("d", name).expect("the object exists");
+        pod.metadata.controller().is_some()
+    };
+    assert!(!is_adopted("db"));
+    assert!(is_adopted("db-1"));
+}
+
+#[test]
 fn parallel_sets_create_all_pods_at_once() {
     let mut world = world(r#""replicas": 3, "podManagementPolicy": "Parallel""#);
     assert_eq!(world.take_log().matches("+Pod").count(), 3);
