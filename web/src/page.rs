@@ -18,6 +18,7 @@ mod files;
 mod layout;
 mod learn;
 mod lecture;
+mod leftover_problem;
 mod manifest;
 mod messages;
 mod navigation;

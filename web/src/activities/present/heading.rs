@@ -64,6 +64,7 @@ pub fn sentence(page: &Page) -> String {
     let summary = page.board(page.view).answer.text.clone();
     match page.present.presentation.now() {
         Some(bookmark) => format!("{}. {summary}", bookmark.name),
+        None if page.summarizes_leftover_problem() => String::new(),
         None => summary,
     }
 }
