@@ -1,13 +1,13 @@
 //! Plays a course's commands on a cluster, and lists those that failed or weren't played.
 //!
 //! The check enters what the **Run** buttons enter, in the order of the text, and all chapters share one
-//! cluster. It fills in nothing for the student, and doesn't compare output with the text.
+//! cluster. It fills in nothing for the student, and doesn't compare output with the text. A slide deck
+//! is played as it's presented: its presses run on a cluster of its own.
 //!
 //! `plan` lists a chapter's steps, and `source_lines` finds their lines. `playback` takes those steps with
 //! the `player`. `result` says how a command ended, and `manifests` whether a manifest was applied.
 //! `verdict` sums that up for `--json` and `--verdicts`, with the parts that `labs` finds.
 
-pub(crate) mod command_kind;
 mod labs;
 mod manifests;
 mod output;
@@ -29,6 +29,7 @@ use crate::commands;
 use crate::files::{Files, MemoryFiles, has_extension, stem};
 use crate::markdown::{has_exercises, only_exercises};
 use crate::settings::has_both_files;
+use plan::Mode;
 use playback::Playback;
 use player::Player;
 
@@ -50,6 +51,10 @@ pub struct Check {
     /// Whether the user chose the chapters, so that cheat sheets are played too.
     is_selection: bool,
     player: Player,
+    /// The player before the first chapter. Each deck gets a copy.
+    initial_player: Player,
+    /// The player that the other chapters share, while a deck is being played.
+    suspended_player: Option<Player>,
     /// The chapter that is being played. Its report is the last one.
     playback: Option<Playback>,
     reports: Vec<ChapterReport>,
@@ -83,8 +88,11 @@ impl Check {
 
         let scenario =
             Scenario::parse(&crate::scenario(&files)?).map_err(|error| error.to_string())?;
+        let player = Player::start(&scenario, &files)?;
         Ok(Check {
-            player: Player::start(&scenario, &files)?,
+            initial_player: player.clone(),
+            player,
+            suspended_player: None,
             files,
             marks_exercises: marked_count * 4 >= outline.chapters.len(),
             title: outline.title,
@@ -121,6 +129,9 @@ impl Check {
             }
             playback.finish(&self.player, report);
         }
+        if let Some(player) = self.suspended_player.take() {
+            self.replace_player(player);
+        }
 
         match self.chapters.get(self.reports.len()) {
             Some(entry) => self.open(entry.clone()),
@@ -155,7 +166,13 @@ impl Check {
     fn open(&mut self, entry: ChapterEntry) {
         let files = ChapterFiles { check: self, path: &entry.path };
         let chapter = crate::chapter(&entry.path, &files);
-        let plan = plan::plan(&chapter.nodes, &files.read(&entry.path).unwrap_or_default());
+        let source = files.read(&entry.path).unwrap_or_default();
+
+        // The exercises that a deck marks are for students, who use the **Run** buttons.
+        let is_deck = chapter.sections.iter().any(|section| section.is_slide);
+        let mode =
+            if is_deck && !self.marks_exercises { Mode::Presentation } else { Mode::Tutorial };
+        let plan = plan::plan(&chapter, &source, mode);
 
         let mut report = ChapterReport {
             chapter: entry,
@@ -178,10 +195,25 @@ impl Check {
         }
 
         let mut earlier = self.reports.iter().flat_map(|report| &report.commands);
-        let follows_gap = earlier.any(|command| command.result != CommandResult::Ran);
+        let follows_gap =
+            mode == Mode::Tutorial && earlier.any(|command| command.result != CommandResult::Ran);
+
+        // Students never get what a lecturer's presses create, so a lab can't rely on it.
+        if mode == Mode::Presentation {
+            self.suspended_player = Some(self.replace_player(self.initial_player.clone()));
+            if plan.commands().next().is_some() {
+                report.assumptions.push(t!("course-check-deck").into());
+            }
+        }
         self.player.begin_chapter(&chapter.folder, plan.commands());
         self.playback = Some(Playback::new(plan, &chapter.nodes, follows_gap));
         self.reports.push(report);
+    }
+
+    /// Switches to another player and returns the previous one. The images for the starter carry over.
+    fn replace_player(&mut self, mut player: Player) -> Player {
+        player.images = std::mem::take(&mut self.player.images);
+        std::mem::replace(&mut self.player, player)
     }
 
     /// Adds what concerns the whole course to the report of its first or its last chapter.

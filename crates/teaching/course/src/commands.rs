@@ -145,6 +145,11 @@ pub(crate) fn words(command: &str) -> Vec<&str> {
     words.take_while(|word| !word.starts_with('#') && !word.starts_with("<<")).collect()
 }
 
+/// Returns whether a command has one of the words in a space-separated list.
+pub(crate) fn has_word(words: &[&str], list: &str) -> bool {
+    words.iter().any(|word| is_among(word, list))
+}
+
 /// Why a command doesn't simply run to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Interaction {
@@ -163,7 +168,7 @@ pub enum Interaction {
 /// Returns why a command needs a person, if it does.
 pub fn interaction(command: &str) -> Option<Interaction> {
     let words = words(command);
-    let has = |list: &str| words.iter().any(|word| is_among(word, list));
+    let has = |list: &str| has_word(&words, list);
     let program = words.first().copied().unwrap_or_default();
 
     let is_kubectl = matches!(program, "kubectl" | "k");

@@ -23,6 +23,7 @@ mod lookup;
 mod markdown;
 mod outline;
 mod platform;
+mod presses;
 pub mod report;
 mod sections;
 mod settings;

@@ -10,9 +10,9 @@ use base::BTreeMap;
 use protocol::{ChapterScene, ChapterSection, FIRST_OWN_SCENE, TextNode};
 
 use crate::chapter::notice;
-use crate::command_scene::{DeckCommands, has_commands, has_own_manifest};
 use crate::files::FileIndex;
 use crate::lecture;
+use crate::presses::{DeckCommands, has_commands, has_own_manifest};
 use divide::divide;
 use heading::{CLUSTER, Matcher, Parent, is_component};
 pub(crate) use request::SceneRequest;

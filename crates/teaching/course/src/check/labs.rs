@@ -21,7 +21,10 @@ pub(super) struct Lab {
 
 /// Returns a chapter's labs, or none unless it has several.
 pub(super) fn find(nodes: &[TextNode], plan: &Plan) -> Vec<Lab> {
-    let commands = plan.steps.iter().filter(|step| matches!(step.action, Action::Run(_)));
+    let commands = plan
+        .steps
+        .iter()
+        .filter(|step| matches!(step.action, Action::Run(_) | Action::Exclude(..)));
     let command_nodes: Vec<usize> = commands.map(|step| step.node).collect();
     let levels = || (1..=6).map(|level| sections(nodes, level, &command_nodes));
 

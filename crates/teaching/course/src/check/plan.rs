@@ -1,19 +1,32 @@
 //! Lists a chapter's commands and manifests in the order of the text, each with its line.
 
+use std::collections::VecDeque;
+
 use cluster::Invocation;
 use i18n::t;
 use protocol::{CommandBlock, TextElement, TextNode, YamlToken};
 
 use super::source_lines::SourceLines;
-use crate::commands;
+use crate::presses::{self, Exclusion, Press};
+use crate::{Chapter, commands};
 
 /// A chapter's steps and its prose.
 pub(super) struct Plan {
+    pub mode: Mode,
     pub steps: Vec<Step>,
     /// The prose, the comments and the sample output of each section, in lowercase.
     pub sections: Vec<String>,
     /// How many blocks have a kubectl command that no step runs.
     pub unplayed_blocks: u32,
+}
+
+/// How a chapter is played.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mode {
+    /// As by a student who presses each **Run** button.
+    Tutorial,
+    /// As by a lecturer who goes through each press of a deck.
+    Presentation,
 }
 
 /// One thing that the text has for the student.
@@ -33,8 +46,12 @@ pub(super) struct Step {
 pub(super) enum Action {
     /// Prepares a block as its **Run** button does.
     BeginBlock(CommandBlock),
+    /// Runs the script that saves the files for a press.
+    Prepare(String),
     /// Runs a command.
     Run(String),
+    /// Reports a command that gets no press. Without an exclusion of its own, its whole block gets none.
+    Exclude(String, Option<Exclusion>),
     /// Watches for a command that applies this manifest.
     Expect(String),
     /// Only reports this code.
@@ -70,24 +87,31 @@ impl Plan {
         })
     }
 
-    /// Returns the commands to run and the manifests.
+    /// Returns all commands and manifests.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
         self.steps.iter().filter_map(|step| match &step.action {
-            Action::Run(text) | Action::Expect(text) => Some(text.as_str()),
+            Action::Run(text) | Action::Exclude(text, _) | Action::Expect(text) => {
+                Some(text.as_str())
+            }
             _ => None,
         })
     }
 }
 
-/// Returns the plan of a chapter whose nodes were read from `source`.
-pub(super) fn plan(nodes: &[TextNode], source: &str) -> Plan {
+/// Returns the plan of a chapter that was read from `source`.
+pub(super) fn plan(chapter: &Chapter, source: &str, mode: Mode) -> Plan {
+    let presses = match mode {
+        Mode::Tutorial => VecDeque::new(),
+        Mode::Presentation => presses::presses(chapter).into_iter().flatten().collect(),
+    };
     let mut reader = Reader {
-        plan: Plan { steps: Vec::new(), sections: vec![String::new()], unplayed_blocks: 0 },
+        plan: Plan { mode, steps: Vec::new(), sections: vec![String::new()], unplayed_blocks: 0 },
         lines: SourceLines::new(source),
+        presses,
         node: 0,
         is_in_other_tab: false,
     };
-    for (index, node) in nodes.iter().enumerate() {
+    for (index, node) in chapter.nodes.iter().enumerate() {
         reader.node = index;
         reader.read(node);
     }
@@ -107,6 +131,8 @@ pub(super) fn plan(nodes: &[TextNode], source: &str) -> Plan {
 struct Reader<'a> {
     plan: Plan,
     lines: SourceLines<'a>,
+    /// The presses that have no step yet.
+    presses: VecDeque<Press<'a>>,
     /// The index of the current top-level node.
     node: usize,
     is_in_other_tab: bool,
@@ -118,9 +144,14 @@ impl Reader<'_> {
         match node {
             TextNode::Heading { .. } => self.plan.sections.push(String::new()),
             TextNode::Element(TextElement::OtherTab, _) => self.is_in_other_tab = true,
-            TextNode::Commands(block) => self.read_commands(block),
+            TextNode::Commands(block) => self.read_commands(node, block),
             TextNode::Yaml { tokens, is_manifest, file_name } => {
-                self.read_yaml(YamlToken::file_text(tokens), *is_manifest, file_name.is_some());
+                self.read_yaml(
+                    node,
+                    YamlToken::file_text(tokens),
+                    *is_manifest,
+                    file_name.is_some(),
+                );
             }
             TextNode::CodeBlock(code) => {
                 let start = self.lines.find_block(code);
@@ -138,7 +169,7 @@ impl Reader<'_> {
         self.is_in_other_tab = was_in_other_tab;
     }
 
-    fn read_commands(&mut self, block: &CommandBlock) {
+    fn read_commands(&mut self, node: &TextNode, block: &CommandBlock) {
         let start = self.lines.find_block(&block.source);
         if self.is_in_other_tab {
             self.plan.unplayed_blocks += u32::from(block.script.contains("kubectl "));
@@ -146,13 +177,18 @@ impl Reader<'_> {
             self.push(Action::BeginBlock(block.clone()), start);
         }
 
-        for (command, offset) in block.commands.iter().zip(command_offsets(block)) {
-            let action = if self.is_in_other_tab {
-                Action::Skip(command.clone(), SkipReason::InOtherTab)
+        let commands = block.commands.iter().zip(presses::exclusions(&block.commands));
+        for ((command, exclusion), offset) in commands.zip(command_offsets(block)) {
+            let line = start.map(|start| start + offset);
+            if self.is_in_other_tab {
+                self.push(Action::Skip(command.clone(), SkipReason::InOtherTab), line);
+            } else if self.plan.mode == Mode::Tutorial {
+                self.push(Action::Run(command.clone()), line);
+            } else if exclusion.is_none() && self.has_press(node) {
+                self.push_press(line);
             } else {
-                Action::Run(command.clone())
-            };
-            self.push(action, start.map(|start| start + offset));
+                self.push(Action::Exclude(command.clone(), exclusion), line);
+            }
         }
         self.skip_kubectl_lines(&block.source, start, &block.script);
 
@@ -177,14 +213,18 @@ impl Reader<'_> {
         self.plan.unplayed_blocks += u32::from(self.plan.steps.len() > step_count);
     }
 
-    fn read_yaml(&mut self, text: String, is_manifest: bool, is_saved: bool) {
+    fn read_yaml(&mut self, node: &TextNode, text: String, is_manifest: bool, is_saved: bool) {
         let line = self.lines.find_block(&text);
         if self.is_in_other_tab {
             return;
         }
 
         let has_key = |key: &str| text.lines().any(|line| line.starts_with(key));
-        if is_manifest {
+        if self.has_press(node) {
+            while self.has_press(node) {
+                self.push_press(line);
+            }
+        } else if is_manifest {
             self.push(Action::Expect(text), line);
         } else if !is_saved && has_key("kind:") && has_key("metadata:") {
             self.push(Action::Skip(text, SkipReason::IncompleteManifest), line);
@@ -218,6 +258,20 @@ impl Reader<'_> {
         if let Some(section) = self.plan.sections.last_mut() {
             section.extend([text.to_lowercase().as_str(), " "]);
         }
+    }
+
+    /// Returns whether the next press comes from this node.
+    fn has_press(&self, node: &TextNode) -> bool {
+        self.presses.front().is_some_and(|press| std::ptr::eq(press.source, node))
+    }
+
+    /// Adds the steps of the next press.
+    fn push_press(&mut self, line: Option<u32>) {
+        let Some(press) = self.presses.pop_front() else { return };
+        if !press.setup.is_empty() {
+            self.push(Action::Prepare(press.setup.join("\n")), line);
+        }
+        self.push(Action::Run(press.command), line);
     }
 
     fn push(&mut self, action: Action, line: Option<u32>) {

@@ -9,13 +9,14 @@ use protocol::{
 
 use super::labs::{self, Lab};
 use super::manifests::Manifests;
-use super::plan::{Action, Plan, SkipReason, Step};
+use super::plan::{Action, Mode, Plan, SkipReason, Step};
 use super::player::Player;
 use super::result::{self, Judgment};
 use super::verdict::{self, Context, Observation};
 use super::{add_new, output};
 use crate::ShownFiles;
 use crate::commands::{self, Interaction};
+use crate::presses::Exclusion;
 
 /// The state of the chapter that is being played.
 pub(super) struct Playback {
@@ -44,8 +45,13 @@ struct StuckAfter {
 
 impl Playback {
     pub fn new(plan: Plan, nodes: &[TextNode], follows_gap: bool) -> Playback {
+        // A press saves its own files.
+        let shown_files = match plan.mode {
+            Mode::Tutorial => ShownFiles::new(nodes),
+            Mode::Presentation => ShownFiles::default(),
+        };
         Playback {
-            shown_files: ShownFiles::new(nodes),
+            shown_files,
             manifests: Manifests::new(&plan),
             labs: labs::find(nodes, &plan),
             plan,
@@ -72,10 +78,18 @@ impl Playback {
 
             match &step.action {
                 Action::BeginBlock(block) => self.begin_block(block, player, report),
+                Action::Prepare(script) => player.prepare(script),
                 Action::Expect(_) => {}
                 Action::Skip(code, reason) => self.skip(code, *reason, &step, report),
                 Action::Run(command) => {
-                    self.play(command, &step, player, report);
+                    let judgment = self.run(command, player, report);
+                    self.record(command, judgment, &step, player, report);
+                    return true;
+                }
+                Action::Exclude(command, exclusion) => {
+                    self.output.clear();
+                    let judgment = Judgment::not_run(describe_exclusion(*exclusion));
+                    self.record(command, judgment, &step, player, report);
                     return true;
                 }
             }
@@ -131,14 +145,15 @@ impl Playback {
         }
     }
 
-    fn play(
+    /// Adds a command and what followed from it to the report.
+    fn record(
         &mut self,
         command: &str,
+        judgment: Judgment,
         step: &Step,
         player: &mut Player,
         report: &mut ChapterReport,
     ) {
-        let judgment = self.run(command, player, report);
         let context = Context::new(&self.plan, step, &self.observations, self.follows_gap);
         let finding = verdict::of_command(command, &judgment, &self.output, &context);
         let Judgment { result, detail, .. } = judgment;
@@ -225,6 +240,17 @@ fn need_for_student(command: &str, interaction: Option<Interaction>) -> Option<&
             Some(t!("course-check-input"))
         }
         _ => None,
+    }
+}
+
+/// Returns why a presented deck doesn't run a command.
+fn describe_exclusion(exclusion: Option<Exclusion>) -> &'static str {
+    match exclusion {
+        Some(Exclusion::Placeholder) => t!("course-check-placeholder"),
+        Some(Exclusion::Editor) => t!("course-check-editor"),
+        Some(Exclusion::Shell) => t!("course-check-deck-shell"),
+        Some(Exclusion::Installation) => t!("course-check-deck-installation"),
+        None => t!("course-check-deck-block"),
     }
 }
 

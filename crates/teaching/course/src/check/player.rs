@@ -12,7 +12,6 @@ use i18n::t;
 use scenario::Scenario;
 use shell::files::placeholder;
 
-use super::command_kind::starts_cluster;
 use super::{MEDIA_EXTENSIONS, output};
 use crate::commands::{self, Interaction};
 use crate::files::{Files, describe_failure, has_extension, is_among};
@@ -203,6 +202,11 @@ impl Player {
     pub fn save(&mut self, name: &str, text: &str) {
         let name = crate::saved_path(&self.cluster, name).into();
         self.cluster.command(Command::File { name, text: text.into() });
+    }
+
+    /// Runs a script that only writes files, without waiting for the cluster.
+    pub fn prepare(&mut self, script: &str) {
+        self.execute(script, WATCH_TIME);
     }
 
     pub fn read_file(&self, name: &str) -> Option<Str> {
@@ -543,6 +547,16 @@ fn stuck_status(pod: &Pod) -> Option<Str> {
     let mut reasons =
         pod.statuses().filter_map(|status| Some(&status.state.waiting.as_ref()?.reason));
     reasons.find(|reason| !is_among(reason, "ContainerCreating PodInitializing")).cloned()
+}
+
+/// Returns whether a command creates or starts a local cluster.
+fn starts_cluster(command: &str) -> bool {
+    matches!(
+        commands::words(command)[..],
+        ["minikube", "start", ..]
+            | ["kind", "create", "cluster", ..]
+            | ["k3d", "cluster", "create", ..]
+    )
 }
 
 /// Returns whether a command in a shell starts another one, which reads the following commands.

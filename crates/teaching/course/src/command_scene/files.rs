@@ -28,7 +28,8 @@ pub(super) fn needed_files<'a>(
     let mut named: Vec<&'a str> = Vec::new();
     let mut nearby: Vec<&'a str> = Vec::new();
     for stage in slides.iter_mut().flatten() {
-        let words = stage.command.split(|c: char| c.is_whitespace() || "='\",;<@()".contains(c));
+        let words =
+            stage.press.command.split(|c: char| c.is_whitespace() || "='\",;<@()".contains(c));
         let mut previous = "";
         for word in words.filter(|word| !word.is_empty()) {
             let before = std::mem::replace(&mut previous, word);

@@ -7,6 +7,7 @@ mod detect;
 mod limits;
 mod lookup;
 mod outline;
+mod presses;
 mod report;
 mod sections;
 mod settings;

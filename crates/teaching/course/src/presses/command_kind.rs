@@ -1,10 +1,17 @@
-//! Tells from a command's words what kind it is: one that starts a cluster, installs a tool or needs a
-//! cloud account.
+//! Tells from a command's words whether it belongs in a lecture: whether it uses the cluster, installs a
+//! tool or needs a cloud account.
 
-use crate::commands;
+use cluster::Invocation;
+
+use crate::commands::{self, has_word};
 use crate::files::is_among;
 
-pub(crate) const NETWORK_CLIENTS: &str = "curl wget nc nslookup dig ping telnet http";
+/// Programs that work with the cluster or its images.
+const CLUSTER_TOOLS: &str =
+    "kubectl helm kustomize kubens minikube kind k3d docker podman crictl etcdctl ssh watch";
+/// Programs whose effect a later slide may need.
+const PREPARATIONS: &str = "cd mkdir cp mv sed export alias source openssl tee";
+const NETWORK_CLIENTS: &str = "curl wget nc nslookup dig ping telnet http";
 /// Programs of the student's desktop, which show something and change nothing.
 const DESKTOP_PROGRAMS: &str =
     "open xdg-open start explorer firefox chrome pbcopy xclip clear history man tree bat k9s su";
@@ -15,25 +22,41 @@ const BUILT_IN_TOOLS: &str =
     "kubectl helm get-helm-3 minikube kind k3d kustomize kubectx docker jq";
 const CLOUD_TOOLS: &str = "aws eksctl gcloud gsutil az doctl ibmcloud oci linode-cli kops";
 
-/// Returns whether a command creates or starts a local cluster.
-pub(super) fn starts_cluster(command: &str) -> bool {
-    matches!(
-        commands::words(command)[..],
-        ["minikube", "start", ..]
-            | ["kind", "create", "cluster", ..]
-            | ["k3d", "cluster", "create", ..]
-    )
+/// Returns whether a command sets up a computer, or needs a cloud account.
+pub(super) fn is_installation(command: &str) -> bool {
+    let words = commands::words(command);
+    match words[..] {
+        ["kubectl" | "k", ..] => false,
+        ["git", "clone", ..] => true,
+        _ => is_dispensable(&words) || needs_cloud(command),
+    }
+}
+
+/// Returns whether a command uses the cluster, or prepares a variable or a file for one that does.
+pub(super) fn concerns_cluster(command: &str) -> bool {
+    let words = commands::words(command);
+    let is_concerned = |call: &Invocation| {
+        let lists = [CLUSTER_TOOLS, NETWORK_CLIENTS, PREPARATIONS];
+        lists.iter().any(|list| is_among(&call.program, list))
+    };
+
+    let is_assignment = words.is_empty();
+    is_assignment
+        || command.starts_with("./")
+        || command.contains("<<")
+        || has_word(&words, "> >>")
+        || Invocation::all_in(command).iter().any(is_concerned)
 }
 
 /// Returns whether a command needs a cloud account for more than the cluster's kubeconfig.
-pub(crate) fn needs_cloud(command: &str) -> bool {
+fn needs_cloud(command: &str) -> bool {
     let words = commands::words(command);
     matches!(words[..], [program, _, ..] if is_among(program, CLOUD_TOOLS))
         && !has_word(&words, "get-credentials update-kubeconfig")
 }
 
-/// Returns whether a student can skip a command, such as one that installs kubectl.
-pub(crate) fn is_dispensable(words: &[&str]) -> bool {
+/// Returns whether a lecturer can skip a command, such as one that installs kubectl.
+fn is_dispensable(words: &[&str]) -> bool {
     let program = words.first().copied().unwrap_or_default();
     let names_tool = |word: &&str| {
         let is_tool = |part: &str| {
@@ -53,9 +76,4 @@ pub(crate) fn is_dispensable(words: &[&str]) -> bool {
         || words
             .iter()
             .any(|word| ["shrc", "_profile", "/etc/hosts"].iter().any(|it| word.ends_with(it)))
-}
-
-/// Returns whether a command has one of the words in a space-separated list.
-pub(crate) fn has_word(words: &[&str], list: &str) -> bool {
-    words.iter().any(|word| is_among(word, list))
 }

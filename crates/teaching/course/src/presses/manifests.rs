@@ -6,8 +6,7 @@ use cluster::invocation::kind_named;
 use protocol::{ChapterSection, TextNode, YamlToken};
 
 use super::visible_blocks;
-use crate::check::command_kind::has_word;
-use crate::commands;
+use crate::commands::{self, has_word};
 use crate::files::is_among;
 
 /// A command that applies a file is taken to mean the manifests on this many slides, up to its own.
