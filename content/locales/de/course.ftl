@@ -73,6 +73,7 @@ course-check-context-restored = kubectl konnte den Cluster nach dem vorigen Kapi
 course-check-cluster-restored = kubectl konnte den Cluster nach dem vorigen Kapitel nicht verwenden. Die Prüfung hat deshalb Cluster und Dateien auf den Stand seines letzten Starts zurückgesetzt.
 course-check-left-shell = Die Prüfung hat die offene Shell verlassen, um diesen Befehl im Terminal auszuführen: { $command }
 course-check-missing-include = Das Kapitel bindet { $name } ein, aber der Kurs enthält diese Datei nicht. Die Prüfung lief ohne sie weiter.
+course-check-empty-file = Die Datei { $path } ist leer.
 course-check-empty-media = Die Prüfung liest keine Bilder und anderen Medien, deshalb ist { $name } eine leere Datei.
 course-check-two-settings = Der Kurs enthält orrery.yaml und orrery.yml. Gelesen wird nur orrery.yaml.
 course-check-only-exercises = Der Kurs kennzeichnet seine Übungen. Die Prüfung spielt und nennt deshalb nur deren Befehle.

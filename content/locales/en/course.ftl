@@ -73,6 +73,7 @@ course-check-context-restored = kubectl couldn't use the cluster after the previ
 course-check-cluster-restored = kubectl couldn't use the cluster after the previous chapter, so the check reset the cluster and the files to when it was last started.
 course-check-left-shell = The check left the open shell to run this command in the terminal: { $command }
 course-check-missing-include = The chapter includes { $name }, which the course doesn't have, so the check went on without it.
+course-check-empty-file = The file { $path } is empty.
 course-check-empty-media = The check doesn't read images and other media, so { $name } is an empty file.
 course-check-two-settings = The course has both orrery.yaml and orrery.yml, and only orrery.yaml is read.
 course-check-only-exercises = The course marks its exercises, so the check plays and lists only the commands in those.

@@ -37,7 +37,7 @@ pub struct Chapter {
     pub wanted: Vec<String>,
     /// What was left out of the text, and because of which limit. The text ends with these messages.
     pub omissions: Vec<String>,
-    /// The files that the text includes and the course doesn't have, such as those of a site's theme.
+    /// The files that the text includes or imports and the course doesn't have, such as those of a site's theme.
     pub missing_includes: Vec<String>,
 }
 
@@ -92,7 +92,6 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     });
     lookup.complete(&mut nodes);
 
-    let missing_includes = templates.missing_includes.take();
     Chapter {
         title,
         nodes,
@@ -102,7 +101,7 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
         folder,
         wanted: index.wanted(),
         omissions,
-        missing_includes,
+        missing_includes: index.missing_includes(),
     }
 }
 

@@ -26,7 +26,7 @@ use protocol::{ChapterEntry, ChapterReport, ChapterVerdict, CommandResult};
 use scenario::Scenario;
 
 use crate::commands;
-use crate::files::{Files, MemoryFiles, has_extension, stem};
+use crate::files::{FileIndex, Files, MemoryFiles, has_extension, is_markdown, stem};
 use crate::markdown::{has_exercises, only_exercises};
 use crate::settings::has_both_files;
 use plan::Mode;
@@ -166,7 +166,7 @@ impl Check {
     fn open(&mut self, entry: ChapterEntry) {
         let files = ChapterFiles { check: self, path: &entry.path };
         let chapter = crate::chapter(&entry.path, &files);
-        let source = files.read(&entry.path).unwrap_or_default();
+        let source = FileIndex::new(&files).peek(&entry.path).unwrap_or_default();
 
         // The exercises that a deck marks are for students, who use the **Run** buttons.
         let is_deck = chapter.sections.iter().any(|section| section.is_slide);
@@ -221,6 +221,11 @@ impl Check {
         if self.reports.is_empty() {
             if has_both_files(&self.files) {
                 report.assumptions.push(t!("course-check-two-settings").into());
+            }
+            for path in self.files.paths().iter().filter(|path| is_markdown(path)) {
+                if self.files.read(path).is_some_and(|text| text.trim().is_empty()) {
+                    report.assumptions.push(t!("course-check-empty-file", path));
+                }
             }
             if self.marks_exercises {
                 report.assumptions.push(t!("course-check-only-exercises").into());

@@ -6,6 +6,7 @@ use base::BTreeMap;
 use base::path::base_name;
 pub(crate) use base::words::is_among;
 use i18n::t;
+use protocol::output::{ESCAPE, strip_sequences};
 
 use crate::detect::{TextKind, has_plain_name, may_be_markdown, text_kind};
 
@@ -77,13 +78,20 @@ pub(crate) struct FileIndex<'a> {
     paths: Vec<&'a str>,
     wanted: RefCell<Vec<String>>,
     omissions: RefCell<Vec<String>>,
+    missing_includes: RefCell<Vec<String>>,
 }
 
 impl<'a> FileIndex<'a> {
     pub fn new(files: &'a dyn Files) -> FileIndex<'a> {
         let mut paths: Vec<&str> = files.paths().iter().map(String::as_str).collect();
         base::sort::naturally(&mut paths);
-        FileIndex { files, paths, wanted: RefCell::default(), omissions: RefCell::default() }
+        FileIndex {
+            files,
+            paths,
+            wanted: RefCell::default(),
+            omissions: RefCell::default(),
+            missing_includes: RefCell::default(),
+        }
     }
 
     /// Returns all paths, sorted.
@@ -151,10 +159,27 @@ impl<'a> FileIndex<'a> {
         self.omissions.borrow().clone()
     }
 
-    /// Reads a file if it has been downloaded, with Unix line endings.
+    /// Records the name in an include or an import that leads to no file of the course.
+    pub fn note_missing_include(&self, name: &str) {
+        self.missing_includes.borrow_mut().push(name.into());
+    }
+
+    /// Returns the names in the includes and imports that lead to no file of the course.
+    pub fn missing_includes(&self) -> Vec<String> {
+        self.missing_includes.borrow().clone()
+    }
+
+    /// Reads a file if it has been downloaded, with Unix line endings. Markdown loses the color codes
+    /// of text that was copied from a terminal.
     pub fn peek(&self, path: &str) -> Option<String> {
         let text = self.has_file(path).then(|| self.files.read(path))??;
-        Some(text.trim_start_matches('\u{feff}').replace("\r\n", "\n"))
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        if !text.contains(ESCAPE) || !may_be_markdown(path) {
+            return Some(text);
+        }
+
+        // Line by line, so that an unfinished sequence can't swallow the rest of the file.
+        Some(text.split('\n').map(strip_sequences).collect::<Vec<_>>().join("\n"))
     }
 
     /// Returns the files that were required and couldn't be read.

@@ -3,8 +3,6 @@
 //!
 //! Every site defines its own shortcodes, so their meaning is guessed from their names and arguments.
 
-use std::cell::RefCell;
-
 use api::Json;
 use i18n::t;
 
@@ -44,8 +42,6 @@ pub(crate) struct Templates<'a> {
     variables: Vec<(String, String)>,
     /// From the generator's configuration.
     parameters: Vec<(String, String)>,
-    /// The names in the includes so far that lead to no file of the course.
-    pub missing_includes: RefCell<Vec<String>>,
 }
 
 /// A shortcode or variable in a text.
@@ -113,7 +109,6 @@ impl<'a> Templates<'a> {
             index,
             variables: settings.variables.clone(),
             parameters: generator.parameters.clone(),
-            missing_includes: RefCell::default(),
         }
     }
 
@@ -259,7 +254,7 @@ impl<'a> Templates<'a> {
         let written = file;
         let (name, selector) = written.split_once(':').unwrap_or((written, ""));
         let Some(file) = find_file(self.index, path, name) else {
-            return self.missing_includes.borrow_mut().push(written.into());
+            return self.index.note_missing_include(written);
         };
         if depth >= INCLUDE_DEPTH_MAX {
             // A chapter that includes itself has been read already.
@@ -270,7 +265,7 @@ impl<'a> Templates<'a> {
         }
         let Some(text) = self.index.require(&file) else { return };
         let Some(text) = snippets::select(&text, selector) else {
-            return self.missing_includes.borrow_mut().push(written.into());
+            return self.index.note_missing_include(written);
         };
 
         // A shortcode adds its own fence. Other includes are written inside one.

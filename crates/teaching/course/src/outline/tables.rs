@@ -14,9 +14,9 @@ use crate::front_matter::{field, parse_yaml};
 use crate::generator::Generator;
 use crate::markdown::resolve_link;
 
-/// The tables of contents of GitBook, mdBook and Docsify.
-const SUMMARY_FILES: [&str; 5] =
-    ["SUMMARY.md", "src/SUMMARY.md", "docs/SUMMARY.md", "_sidebar.md", "docs/_sidebar.md"];
+/// The tables of contents of GitBook, mdBook and Docsify, without their extension.
+const SUMMARY_PAGES: [&str; 5] =
+    ["SUMMARY", "src/SUMMARY", "docs/SUMMARY", "_sidebar", "docs/_sidebar"];
 /// The names of other pages that may list the chapters.
 const CONTENTS_NAMES: &str = "toc contents agenda syllabus curriculum labs exercises";
 /// A start page with links to this many chapters is a table of contents, however many it leaves out.
@@ -36,9 +36,15 @@ pub(super) fn declared(
     generator: &Generator,
     pages: &[&str],
 ) -> Option<Vec<ChapterEntry>> {
-    let summary = || SUMMARY_FILES.iter().find_map(|path| non_empty(links(index, path)));
+    let summary = || SUMMARY_PAGES.iter().find_map(|page| summary_links(index, page));
     let declared = navigation(index, generator).or_else(summary).or_else(|| killercoda(index));
     declared.or_else(|| sidebar::chapters(index, pages)).or_else(|| jekyll_data(index, pages))
+}
+
+/// Returns the chapters that a page links to, whichever of Markdown's extensions its file has.
+fn summary_links(index: &FileIndex<'_>, page: &str) -> Option<Vec<ChapterEntry>> {
+    let is_page = |path: &&str| is_markdown(path) && !is_index(path) && page_path(path) == page;
+    non_empty(links(index, index.paths().iter().copied().find(is_page)?))
 }
 
 /// Returns the longest list of pages in Jekyll's `_data` folder, if it has most pages.

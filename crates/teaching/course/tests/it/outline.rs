@@ -64,7 +64,9 @@ fn a_table_of_contents_selects_and_orders() {
     let expected = ["docs/b.md=Two", "docs/a.md=One"];
     let steps = r#"{"details": {"steps": [{"title": "Two", "text": "docs/b.md"}, {"title": "One", "text": "docs/a.md"}]}}"#;
 
-    check(&with("SUMMARY.md", "- [Two](docs/b.md)\n- [One](docs/a.md)"), &expected);
+    for name in ["SUMMARY.md", "SUMMARY.MD"] {
+        check(&with(name, "- [Two](docs/b.md)\n- [One](docs/a.md)"), &expected);
+    }
     check(
         &with("mkdocs.yml", "x: !!python/name:a.b\nnav: [{Part: [{Two: b.md}]}, {One: a.md}]"),
         &expected,

@@ -67,6 +67,21 @@ fn lines_are_found_behind_prompts_and_margins() {
 }
 
 #[test]
+fn color_codes_hide_no_command() {
+    let text = "Title \x1b]0;tea\n```sh\n\x1b[32mkubectl get pod a\x1b[0m\n```";
+    check(text, &["3 failed kubectl get pod a"]);
+}
+
+#[test]
+fn a_note_names_an_empty_file_and_a_missing_import() {
+    assert_eq!(play(&[("lab.md", "\n")]).assumptions, ["The file lab.md is empty."]);
+
+    let deck = "---\ntheme: default\nmdc: true\n---\n# Tea\n\n---\nsrc: ./pages/pods.md\n---\n";
+    let report = play(&[("slides.md", deck)]);
+    assert!(report.assumptions[0].contains("./pages/pods.md"), "{report:#?}");
+}
+
+#[test]
 fn included_code_has_no_line() {
     check(
         "```sh\n{{#include part.txt}}\n```\n`vi a`",

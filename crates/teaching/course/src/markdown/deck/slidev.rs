@@ -43,7 +43,10 @@ impl Reader<'_> {
         if self.is_full() {
             return None;
         }
-        let path = find_file(self.index, from, name.trim_start_matches("@/"))?;
+        let Some(path) = find_file(self.index, from, name.trim_start_matches("@/")) else {
+            self.index.note_missing_include(name);
+            return None;
+        };
         self.imports.insert(path.clone());
         let text = without_image_data(&self.index.require(&path)?);
         self.bytes += text.len();
