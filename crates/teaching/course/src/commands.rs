@@ -145,6 +145,11 @@ pub(crate) fn words(command: &str) -> Vec<&str> {
     words.take_while(|word| !word.starts_with('#') && !word.starts_with("<<")).collect()
 }
 
+/// Returns the calls in a command as the terminal reads it, which is with plain spaces, quotes and dashes.
+pub(crate) fn invocations(command: &str) -> Vec<Invocation> {
+    Invocation::all_in(terminal::script(command).as_deref().unwrap_or(command))
+}
+
 /// Returns whether a command has one of the words in a space-separated list.
 pub(crate) fn has_word(words: &[&str], list: &str) -> bool {
     words.iter().any(|word| is_among(word, list))
@@ -172,7 +177,7 @@ pub fn interaction(command: &str) -> Option<Interaction> {
     let program = words.first().copied().unwrap_or_default();
 
     let is_kubectl = matches!(program, "kubectl" | "k");
-    let mut calls = if is_kubectl { Invocation::all_in(command) } else { Vec::new() };
+    let mut calls = if is_kubectl { invocations(command) } else { Vec::new() };
     calls.retain(Invocation::is_kubectl);
     let has_verb = |list: &str| calls.iter().any(|call| is_among(&call.verb, list));
 

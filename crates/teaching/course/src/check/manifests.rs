@@ -2,10 +2,10 @@
 
 use api::Json;
 use base::words::shell_quote;
-use cluster::Invocation;
 
 use super::plan::{Action, Plan, Step};
 use super::player::Player;
+use crate::commands;
 
 /// The objects of a chapter's manifests that the cluster hasn't had yet.
 pub(super) struct Manifests {
@@ -42,7 +42,7 @@ impl Manifests {
 
     /// Looks for the objects that a command's output names, before a later command can change them.
     pub fn observe(&mut self, command: &str, output: &str, player: &Player) {
-        let calls = Invocation::all_in(command);
+        let calls = commands::invocations(command);
         let namespace = calls.iter().find_map(|call| call.flag("namespace"));
         self.pending.retain(|object| {
             !output.contains(&format!("/{} ", object.name)) || !object.is_live(namespace, player)

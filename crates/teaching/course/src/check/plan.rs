@@ -2,7 +2,6 @@
 
 use std::collections::VecDeque;
 
-use cluster::Invocation;
 use i18n::t;
 use protocol::{CommandBlock, TextElement, TextNode, YamlToken};
 
@@ -311,8 +310,7 @@ fn without_prompt(line: &str) -> &str {
 /// Returns whether code is a whole kubectl or Helm command that may change something. `kubectl apply -f`
 /// and `kubectl create deployment` only name a command.
 fn changes_cluster(code: &str) -> bool {
-    // The terminal reads no-break spaces and typographic dashes as the plain ones.
-    let command = Invocation::first_in(&terminal::script(code).unwrap_or_default());
+    let command = commands::invocations(code).into_iter().next().unwrap_or_default();
     let has_file = ["filename", "kustomize"].iter().any(|flag| command.flag(flag).is_some());
     let has_target = command.operands.len() > 1
         || !command.operands.is_empty() && !command.flags.is_empty()

@@ -45,7 +45,7 @@ pub(super) fn concerns_cluster(command: &str) -> bool {
         || command.starts_with("./")
         || command.contains("<<")
         || has_word(&words, "> >>")
-        || Invocation::all_in(command).iter().any(is_concerned)
+        || commands::invocations(command).iter().any(is_concerned)
 }
 
 /// Returns whether a command needs a cloud account for more than the cluster's kubeconfig.

@@ -82,6 +82,11 @@ fn a_command_finds_what_an_earlier_slide_has_shown() {
 }
 
 #[test]
+fn a_command_with_no_break_spaces_gets_its_press() {
+    check_works(&["```sh\nkubectl\u{a0}get\u{a0}nodes\n```"]);
+}
+
+#[test]
 fn a_command_without_a_press_is_listed_with_the_reason() {
     let report = play(&[("a.md", &deck(&SLIDES[4..8]))]).remove(0);
     let reasons =
