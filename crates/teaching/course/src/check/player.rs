@@ -326,11 +326,6 @@ impl Player {
             self.close_tunnel();
         }
 
-        // The terminal's scripts for completion are empty, and an empty script keeps the last exit code.
-        if command.starts_with("source ") {
-            self.execute("true", READING_TIME);
-        }
-
         let (session, mut outcome) = self.execute(command, limit);
         if command.ends_with('&') {
             // The shell reports success at once, so only later output shows a failure.
