@@ -91,7 +91,7 @@ impl Document {
         locate::find(self.text(), &[], false).map(|place| self.absolute(place))
     }
 
-    fn absolute(&self, place: (usize, usize)) -> Position {
+    pub(crate) fn absolute(&self, place: (usize, usize)) -> Position {
         absolute(self.chunk, place)
     }
 }

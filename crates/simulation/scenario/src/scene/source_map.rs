@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use manifest::{Document, Position};
+use manifest::{FieldIndex, Position};
 
 use super::{SECTION, Scene};
 
@@ -55,17 +55,18 @@ pub enum SceneField {
     Focus,
 }
 
-/// The positions of a scene's parts in its file. Each lookup parses the file again.
+/// The positions of a scene's parts in its file.
 pub struct SceneSourceMap<'a> {
     scene: &'a Scene,
-    document: Document,
+    fields: FieldIndex,
 }
 
 impl Scene {
     /// Returns the positions of the scene's parts.
     pub fn source_map(&self) -> SceneSourceMap<'_> {
         let document = crate::file::single(&self.text, "a scene file");
-        SceneSourceMap { scene: self, document: document.expect("the scene was read from it") }
+        let fields = FieldIndex::new(document.expect("the scene was read from it"));
+        SceneSourceMap { scene: self, fields }
     }
 }
 
@@ -126,7 +127,7 @@ impl SceneSourceMap<'_> {
         let (address, _) = self.scene.stages(0).nth(index).expect("the scene has this stage");
         let step = format!("{SECTION}.steps[{}]", address.step);
 
-        let steps = self.document.value.at(&[SECTION, "steps"]).map(api::Json::items);
+        let steps = self.fields.document().value.at(&[SECTION, "steps"]).map(api::Json::items);
         let stages = steps.unwrap_or_default()[address.step].get("stages");
         if stages.is_none_or(|stages| stages.items().is_empty()) {
             return (step.clone(), step);
@@ -137,9 +138,8 @@ impl SceneSourceMap<'_> {
 
     /// Returns the position of the first of these paths that the file has, or else the file's start.
     fn first_of(&self, paths: &[String]) -> Position {
-        let mut found = paths.iter().filter_map(|path| self.document.locate(path));
-        let exact = found.find(|located| located.exact);
-        exact.map_or(Position { line: 1, column: 1 }, |located| located.mark())
+        let found = paths.iter().find_map(|path| self.fields.position(path));
+        found.unwrap_or(Position { line: 1, column: 1 })
     }
 }
 
