@@ -650,3 +650,18 @@ spec:
       - name: gpu
         exactly:
           deviceClassName: gpu
+---
+# A prepared cluster and a few steps that show one idea on it.
+apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: my-scene, title: My scene}
+cluster: {nodes: 3}
+view: {diagram: cluster}
+scene:
+  steps:
+  - name: Deploy
+    text: The Deployment runs two [Pods](pod/default/web-*).
+    run: kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - name: Scale
+    text: With three replicas, a third Pod starts.
+    run: kubectl scale deployment web --replicas=3

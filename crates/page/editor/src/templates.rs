@@ -1,4 +1,4 @@
-//! Starter manifests, one for each kind.
+//! Starter manifests, one for each kind, and a starter scene.
 
 use protocol::Template;
 
@@ -9,6 +9,8 @@ pub fn templates() -> Vec<Template> {
     let read = |text: &str| {
         let (about, text) = text.trim().strip_prefix("# ")?.split_once('\n')?;
         let kind = text.lines().find_map(|line| line.strip_prefix("kind: "))?;
+        // A scene is a scenario with steps, and the only scenario here.
+        let kind = if kind == "Scenario" { "Scene" } else { kind };
         Some(Template { kind: kind.into(), about: about.into(), text: format!("{text}\n") })
     };
     let demo = Template {
