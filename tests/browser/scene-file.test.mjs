@@ -44,8 +44,8 @@ test("a dropped scene has an address for each step, and leaves the user's run as
   assertQuiet(opened);
 });
 
-test("a copy of a scene plays from the editor, and Exit returns to its text, even after a reload", async () => {
-  const opened = await open("#scene/9");
+test("a copy of a scene opens at its stage and plays from the editor, and Exit returns to its text, even after a reload", async () => {
+  const opened = await open("#scene/9/2");
   const { page } = opened;
   await advanceUntil(page, page.getByRole("heading", { name: "Labels and selectors" }));
   await page.locator("#present-more summary").click();
@@ -54,6 +54,7 @@ test("a copy of a scene plays from the editor, and Exit returns to its text, eve
   const playButton = page.locator(".editor").getByRole("button", { name: "Present" });
   const editor = page.locator(".cm-content");
   await advanceUntil(page, playButton);
+  await advanceUntil(page, page.locator(".scene-preview-bar", { hasText: "Step 2" }));
   await replaceText(editor, FILE);
   await playButton.click();
   await says(page, "The cluster is empty.");
@@ -85,9 +86,23 @@ test("the editor shows the stage under the cursor, inserts a clicked part and ma
   await editor.getByText("It runs as [tea](pod/default/tea)").waitFor();
   await advanceUntil(page, sentence.locator(".part-1", { hasText: "tea" }));
 
+  // Returning to the file doesn't insert the part again.
+  await page.locator(".tab-bar [data-tab=terminal]").click();
+  await sentence.waitFor({ state: "detached" });
+  await openTab(page, "Files");
+  await advanceUntil(page, page.locator("#scene-check", { hasText: "1 mistake" }));
+  await advanceUntil(page, page.getByText("Put the cursor in a sentence"));
+  const line = editor.locator(".cm-line", { hasText: "It runs as" });
+  assert.equal(await line.textContent(), "  - text: It runs as [tea](pod/default/tea)");
+
+  // A YAML error takes the place of the earlier mistakes, while the cursor is still on its line.
+  await line.click();
+  await keys(page, "End");
   await page.keyboard.type(": [");
   await advanceUntil(page, page.getByText("Last picture before the error"));
   assert.equal(await sentence.textContent(), "It runs as tea");
+  await page.locator(".explanation", { hasText: "mapping values are not allowed" }).waitFor();
+  assert.equal(await page.locator(".explanation").count(), 1);
 
   await page.locator(".tab-bar [data-tab=terminal]").click();
   await advanceUntil(page, page.locator('.stage [data-key="pod/default/mine"]'));

@@ -52,7 +52,7 @@ export const lineMarker = new ClassMarker("mistaken");
 const explanationMarker = new ClassMarker("explained");
 
 /** @type {StateField<Mistakes>} */
-const mistakes = StateField.define({
+export const mistakes = StateField.define({
   create: () => /** @type {Mistakes} */ ({ problems: [], isApplied: false }),
   update({ problems, isApplied, hasLeft, shown }, { docChanged, effects, startState, newDoc, newSelection }) {
     if (docChanged) isApplied = false;

@@ -1,9 +1,9 @@
 // @ts-check
-// Connects a scene file to its preview: reports the cursor, marks the mistakes that playing it has found, and inserts clicked parts.
+// Connects a scene file to its preview: reports the cursor, marks the mistakes that its check has found, and inserts clicked parts.
 // See `web/src/page/scene_preview.rs`.
 import { RangeSet, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, gutterLineClass } from "@codemirror/view";
-import { blockBelow, Explanation, lineMarker } from "./mistakes.js";
+import { blockBelow, Explanation, lineMarker, mistakes as typingMistakes } from "./mistakes.js";
 import { offsetOf } from "./model.js";
 
 /**
@@ -30,9 +30,12 @@ const marks = StateField.define({
 
 export const sceneMarks = [
   marks,
-  EditorView.decorations.compute([marks], (state) => {
+  EditorView.decorations.compute([marks, typingMistakes], (state) => {
     const decorations = state.field(marks).flatMap(({ position, problem }) => {
       const line = state.doc.lineAt(position);
+      // The check that every YAML file gets also finds the errors that keep a scene from playing.
+      if (line.number === state.field(typingMistakes).shown?.line) return [];
+
       return [Decoration.line({ class: "mistaken" }).range(line.from), blockBelow(state.doc, line, new Explanation(problem))];
     });
     return Decoration.set(decorations, true);

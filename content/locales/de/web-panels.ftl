@@ -66,7 +66,6 @@ web-scene-preview-playing = Wird abgespielt…
 web-scene-preview-outdated = Letztes Bild vor dem Fehler
 web-scene-preview-none = Wegen eines Fehlers kein Bild
 web-scene-check-playing = Die Szene wird geprüft…
-web-scene-check-invalid = Die Szene lässt sich erst abspielen, wenn ihre Fehler behoben sind.
 web-scene-check-failed = Die Szene konnte nicht geprüft werden: { $reason }
 web-scene-check-passed = Die Szene hat keine Fehler.
 web-scene-check-mistakes = { $count ->

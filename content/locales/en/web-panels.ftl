@@ -66,7 +66,6 @@ web-scene-preview-playing = Playing…
 web-scene-preview-outdated = Last picture before the error
 web-scene-preview-none = Fix the error to see this stage
 web-scene-check-playing = Checking the scene…
-web-scene-check-invalid = The scene can't be played until its errors are fixed.
 web-scene-check-failed = The scene couldn't be checked: { $reason }
 web-scene-check-passed = The scene has no mistakes.
 web-scene-check-mistakes = { $count ->

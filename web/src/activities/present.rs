@@ -54,7 +54,7 @@ pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
                 }
             </keys::Keys>
             if let Some(text) = page.present.copied_scene.clone() {
-                { deferred::html(|| html! { <OpenCopy {text} is_from_notes={page.present.lecture.is_from_notes} /> }) }
+                { deferred::html(|| html! { <OpenCopy {text} line={page.editor.copied_line} is_from_notes={page.present.lecture.is_from_notes} /> }) }
             }
             { match page.present.overlay {
                 Some(Overlay::Overview) => deferred::REST.run(|| overview::overview(page)).unwrap_or_else(|| qr::loading(bus)),

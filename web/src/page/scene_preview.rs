@@ -32,8 +32,6 @@ pub enum SceneCheck {
     Waiting,
     /// A worker is playing the file.
     Playing,
-    /// The file can't be parsed.
-    Invalid,
     /// The file has these mistakes.
     Done(Rc<[Problem]>),
     /// The worker was lost, for this reason.
@@ -52,6 +50,8 @@ pub struct ClickedPart {
 /// An action that changes the preview.
 #[derive(Clone, Debug)]
 pub enum ScenePreviewAction {
+    /// Opens the copy of a scene, with the cursor on this line.
+    OpenCopy(Rc<str>, Option<u32>),
     /// The cursor has moved to this line.
     Cursor(u32),
     /// The text has changed, and the cursor is now on this line.
@@ -72,7 +72,7 @@ impl ScenePreviewState {
         self.stage_at_cursor().is_some()
     }
 
-    /// Returns the mistakes of the current text, once it has been played.
+    /// Returns the mistakes of the current text, once it has been checked.
     pub fn mistakes(&self) -> Option<&[Problem]> {
         match &self.check {
             SceneCheck::Done(mistakes) => Some(mistakes),
@@ -86,6 +86,8 @@ impl ScenePreviewState {
 
     fn apply(&mut self, action: ScenePreviewAction) {
         match action {
+            // The preview starts over when the file arrives.
+            ScenePreviewAction::OpenCopy(..) => {}
             ScenePreviewAction::Cursor(line) => self.cursor_line = line,
             ScenePreviewAction::Edited(line) => {
                 self.cursor_line = line;
@@ -107,7 +109,6 @@ impl ScenePreviewState {
             ScenePreviewAction::Answered(_) | ScenePreviewAction::Failed(_)
                 if self.check != SceneCheck::Playing => {}
             ScenePreviewAction::Answered(message) => match message {
-                PreviewMessage::Invalid => self.check = SceneCheck::Invalid,
                 PreviewMessage::Stage(picture) => self.stages.push(picture.into()),
                 PreviewMessage::Checked(mistakes) => self.check = SceneCheck::Done(mistakes.into()),
             },
@@ -131,8 +132,13 @@ impl Page {
     }
 
     pub(super) fn apply_scene_preview(&mut self, action: ScenePreviewAction) {
-        if matches!(action, ScenePreviewAction::Clicked(_)) {
-            self.reveal(Tab::Files);
+        match &action {
+            ScenePreviewAction::OpenCopy(text, line) => {
+                self.edit("", text);
+                self.editor.draft.line = *line;
+            }
+            ScenePreviewAction::Clicked(_) => self.reveal(Tab::Files),
+            _ => {}
         }
         Rc::make_mut(&mut self.editor.scene).apply(action);
     }
@@ -142,7 +148,7 @@ impl Page {
 mod tests {
     use protocol::{FileMessage, FileView, Message};
 
-    use super::ScenePreviewAction::{Answered, Clicked, Cursor, Edited, Started};
+    use super::ScenePreviewAction::{Answered, Clicked, Cursor, Edited, OpenCopy, Started};
     use super::*;
     use crate::page::{Activity, LayoutState, Sizes, WindowSize, testing};
 
@@ -176,11 +182,8 @@ mod tests {
 
     #[test]
     fn a_broken_text_keeps_the_last_picture() {
-        check(
-            &[Cursor(12), Edited(12), Started, Answered(PreviewMessage::Invalid), Cursor(1)],
-            "b",
-            false,
-        );
+        let checked = Answered(PreviewMessage::Checked(Vec::new()));
+        check(&[Cursor(12), Edited(12), Started, checked, Cursor(1)], "b", false);
     }
 
     #[test]
@@ -232,12 +235,15 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_is_shown_although_another_file_arrives_first() {
+    fn a_copy_is_shown_at_its_line_although_another_file_arrives_first() {
         let mut page = Page::default();
-        page.edit("", "scene:");
+        page.apply_scene_preview(OpenCopy("scene:".into(), Some(7)));
         page.open_tab(Tab::Terminal);
         open(&mut page, "hello.yaml", false);
+        assert!(page.editor.cursor_request().is_none());
+
         open(&mut page, "copy.yaml", true);
+        assert_eq!(page.editor.cursor_request().unwrap().line, 7);
         assert!(page.edited_scene().is_some());
     }
 

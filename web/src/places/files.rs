@@ -56,7 +56,7 @@ struct ScriptState<'a> {
     problems: &'a [Problem],
     language: &'a str,
     cursor: Option<CursorRequest>,
-    /// The mistakes of a scene, once its current text has been played.
+    /// The mistakes of a scene, once its current text has been checked.
     scene_mistakes: Option<&'a [Problem]>,
     clicked_part: Option<&'a ClickedPart>,
 }
@@ -196,7 +196,6 @@ fn request_handler(bus: Bus) -> JsValue {
 fn scene_check(check: &SceneCheck) -> Html {
     let mistakes = match check {
         SceneCheck::Waiting | SceneCheck::Playing => return t!("web-scene-check-playing").into(),
-        SceneCheck::Invalid => return t!("web-scene-check-invalid").into(),
         SceneCheck::Failed(reason) => return t!("web-scene-check-failed", reason).into(),
         SceneCheck::Done(mistakes) if mistakes.is_empty() => {
             return t!("web-scene-check-passed").into();

@@ -171,6 +171,8 @@ pub enum SceneMessage {
         scene: usize,
         /// The file's contents.
         text: String,
+        /// The 1-based line of the open stage, if that belongs to this scene.
+        line: Option<u32>,
     },
     /// The times of a stage that is about to open, which replace those in its outline. The outline
     /// can't know how long the cluster takes to settle.

@@ -20,11 +20,10 @@ pub struct PreviewRequest {
 /// An answer to a [`PreviewRequest`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PreviewMessage {
-    /// The file can't be parsed, and nothing follows. [`Ask::Check`](crate::Ask::Check) says why.
-    Invalid,
     /// The next stage has ended.
     Stage(Box<StagePicture>),
     /// The mistakes that `orrery lesson check` reports, in the order of their lines. Nothing follows.
+    /// For a file that can't be parsed, this is the only message.
     Checked(Vec<Problem>),
 }
 

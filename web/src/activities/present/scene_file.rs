@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::gate;
 use crate::operations::open_run;
 use crate::operations::scene_link::{copy, scene_url};
-use crate::page::{Action, Bus, LectureState, Page, Picture};
+use crate::page::{Action, Bus, LectureState, Page, Picture, ScenePreviewAction};
 use crate::places::share::embed_code;
 use crate::platform::deferred;
 use crate::runs::location::here;
@@ -24,6 +24,8 @@ pub fn on_edit_copy(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
 pub struct OpenCopyProps {
     /// The file.
     pub text: Rc<str>,
+    /// The line of the stage that was on screen.
+    pub line: Option<u32>,
     /// Whether the scene plays on a slide of the user's notes.
     pub is_from_notes: bool,
 }
@@ -33,13 +35,13 @@ pub struct OpenCopyProps {
 #[component]
 pub fn OpenCopy(props: &OpenCopyProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let is_from_notes = props.is_from_notes;
+    let OpenCopyProps { line, is_from_notes, .. } = *props;
     use_effect_with(props.text.clone(), move |text| {
         bus.visit.emit(None);
         if !is_from_notes {
             open_run::open_new_run(&bus);
         }
-        bus.act.emit(Action::Edit(text.to_string()));
+        bus.act.emit(Action::ScenePreview(ScenePreviewAction::OpenCopy(text.clone(), line)));
     });
     Html::default()
 }

@@ -118,7 +118,9 @@ impl Lecture {
 
         match command {
             SceneCommand::Outline(scene) => self.send_outline_with(scene, out),
-            SceneCommand::File(scene) => self.send_file(scene, out),
+            SceneCommand::File(scene) => {
+                self.send_file(scene, open.as_ref().map(|(_, player)| player.address), out);
+            }
             SceneCommand::Preload => self.is_preload_wanted = true,
             SceneCommand::Task(scene) | SceneCommand::ResumeTask(scene) => {
                 if matches!(command, SceneCommand::Task(_)) {
@@ -240,9 +242,11 @@ impl Lecture {
         self.send_outline(out);
     }
 
-    fn send_file(&mut self, scene: usize, out: &mut Outbox) {
+    fn send_file(&mut self, scene: usize, open: Option<SceneAddress>, out: &mut Outbox) {
+        let stage = open.filter(|address| address.scene == scene);
+        let line = stage.and_then(|address| self.library.line_of(address));
         out.push(match self.library.text(scene) {
-            Ok(text) => Message::Scene(SceneMessage::File { scene, text: text.to_string() }),
+            Ok(text) => Message::Scene(SceneMessage::File { scene, text: text.to_string(), line }),
             Err(text) => Message::Notice { text },
         });
     }

@@ -6,30 +6,38 @@ mod tests;
 use diagram::Size;
 use diagram::still::{Still, sentence_html, symbols};
 use i18n::t;
+use manifest::Position;
 use protocol::{PreviewMessage, PreviewRequest, Problem, SceneAddress, StagePicture};
 use scenario::{Scene, SceneMistake, SceneSourceMap};
 
 use super::scene_check::review;
 
-/// Finding a mistake's line parses the file again, so later ones wait until these are fixed.
-const MISTAKES_MAX: usize = 100;
-
 /// Answers a request from the editor. Each message is passed to `send` as soon as it's ready.
 pub fn preview_scene(request: &PreviewRequest, send: &mut dyn FnMut(PreviewMessage)) {
-    let Ok(scene) = Scene::parse(&request.text) else { return send(PreviewMessage::Invalid) };
+    let mut problems = match Scene::parse(&request.text) {
+        Ok(scene) => play(&scene, request, send),
+        Err(invalid) => invalid.0.into_iter().map(parse_problem).collect(),
+    };
+    base::sort::by_key(&mut problems, |problem| problem.line);
+    send(PreviewMessage::Checked(problems));
+}
+
+/// Sends the picture of each stage, and returns the mistakes.
+fn play(
+    scene: &Scene,
+    request: &PreviewRequest,
+    send: &mut dyn FnMut(PreviewMessage),
+) -> Vec<Problem> {
     let source_map = scene.source_map();
     let pane = Size { w: request.width.into(), h: request.height.into() };
 
-    let result = review(&scene, &mut |index, still| {
-        send(PreviewMessage::Stage(Box::new(picture(&scene, &source_map, index, still, pane))));
+    let result = review(scene, &mut |index, still| {
+        send(PreviewMessage::Stage(Box::new(picture(scene, &source_map, index, still, pane))));
     });
     let mistakes = result.map_or_else(|refusal| vec![refusal], |review| review.mistakes);
-
-    let mistakes = mistakes.into_iter().take(MISTAKES_MAX);
-    let mut problems: Vec<Problem> =
-        mistakes.map(|mistake| problem(&source_map, mistake)).collect();
-    base::sort::by_key(&mut problems, |problem| problem.line);
-    send(PreviewMessage::Checked(problems));
+    let locate =
+        |mistake: SceneMistake| problem(source_map.position(mistake.place), mistake.message);
+    mistakes.into_iter().map(locate).collect()
 }
 
 fn picture(
@@ -72,12 +80,16 @@ fn title(scene: &Scene, address: SceneAddress) -> String {
     if step.name == number.to_string() { place } else { format!("{place}: {}", step.name) }
 }
 
-fn problem(source_map: &SceneSourceMap<'_>, mistake: SceneMistake) -> Problem {
-    let position = source_map.position(mistake.place);
+/// An error about the whole file goes on its first line.
+fn parse_problem(error: scenario::Problem) -> Problem {
+    problem(error.position.unwrap_or(Position { line: 1, column: 1 }), error.message)
+}
+
+fn problem(position: Position, message: String) -> Problem {
     Problem {
         line: position.line as u32,
         column: position.column as u32,
-        message: mistake.message,
+        message,
         advice: String::new(),
     }
 }

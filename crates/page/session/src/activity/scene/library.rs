@@ -3,7 +3,7 @@
 use base::Str;
 use i18n::t;
 use protocol::{FIRST_OWN_SCENE, SCENES, SceneAddress, SceneOutline, StageOutline, StepOutline};
-use scenario::{Scene, SceneTimer};
+use scenario::{Scene, SceneField, ScenePlace, SceneTimer};
 
 use crate::run::StartError;
 
@@ -40,6 +40,13 @@ impl Library {
     /// Returns the contents of a scene's file, even if it's invalid.
     pub(crate) fn text(&mut self, index: usize) -> Result<Str, StartError> {
         Ok(self.file(index)?.text.clone())
+    }
+
+    /// Returns the 1-based line at which a stage is written, if its file is valid.
+    pub(super) fn line_of(&mut self, address: SceneAddress) -> Option<u32> {
+        let scene = self.file(address.scene).ok()?.scene.as_ref().ok()?;
+        let (_, index) = scene.locate(address);
+        Some(scene.source_map().position(ScenePlace::Stage(index, SceneField::Whole)).line as u32)
     }
 
     /// Returns the outlines of all scenes, which are blank for those that haven't been needed.
@@ -139,6 +146,16 @@ mod tests {
         assert_eq!(outlines.len(), SCENES.len());
         for (blank, scene) in outlines.iter().zip(Scene::lecture().unwrap()) {
             assert_eq!(summary(blank), summary(&scene.outline));
+        }
+    }
+
+    #[test]
+    fn a_stage_has_the_line_that_the_preview_shows_it_for() {
+        let mut library = Library::default();
+        let scene = Scene::built_in(8).unwrap();
+        for (index, (address, _)) in scene.stages(8).enumerate() {
+            let line = library.line_of(address).unwrap() as usize;
+            assert!(line > 1 && scene.source_map().lines_of(index).contains(&line), "{address}");
         }
     }
 

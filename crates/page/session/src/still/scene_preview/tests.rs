@@ -8,13 +8,12 @@ use crate::check_scene;
 const HEAD: &str =
     "apiVersion: orrery.dev/v1\nkind: Scenario\nmetadata: {name: own}\ncluster: {nodes: 2}\n";
 
-/// Returns the pictures and the mistakes of a file that can be parsed.
+/// Returns the pictures and the mistakes of a file.
 fn preview(text: &str) -> (Vec<StagePicture>, Vec<Problem>) {
     let mut pictures = Vec::new();
     let mut mistakes = None;
     let request = PreviewRequest { text: text.into(), width: 760, height: 420 };
     preview_scene(&request, &mut |message| match message {
-        PreviewMessage::Invalid => panic!("{:?}", Scene::parse(text).err()),
         PreviewMessage::Stage(picture) => pictures.push(*picture),
         PreviewMessage::Checked(problems) => mistakes = Some(problems),
     });
@@ -172,11 +171,26 @@ fn a_stage_past_a_limit_is_marked_and_the_earlier_ones_have_pictures() {
 }
 
 #[test]
-fn a_file_that_cannot_be_parsed_is_not_played() {
-    let mut messages = Vec::new();
-    let request = PreviewRequest { text: format!("{HEAD}scene: ["), width: 760, height: 420 };
-    preview_scene(&request, &mut |message| messages.push(message));
-    assert_eq!(messages, [PreviewMessage::Invalid]);
+fn a_file_that_cannot_be_parsed_is_marked_and_not_played() {
+    for (field, words) in [("run: a: b", "not allowed"), ("durtion: 1s", "durtion")] {
+        let (pictures, mistakes) =
+            preview(&format!("{HEAD}scene:\n  steps:\n  - text: A\n    {field}\n"));
+        assert_eq!((pictures.len(), mistakes.len()), (0, 1), "{mistakes:?}");
+        assert!(mistakes[0].line == 8 && mistakes[0].message.contains(words), "{mistakes:?}");
+    }
+}
+
+#[test]
+fn every_one_of_many_mistakes_is_marked() {
+    let part = |number| format!("  - {{text: A, show: [node/a{number}]}} # ! node/a{number}\n");
+    let steps: String = (0..101).map(part).collect();
+    check(&format!("scene:\n  steps:\n{steps}"));
+}
+
+#[test]
+fn the_editors_template_has_no_mistakes() {
+    let template = editor::templates().into_iter().find(|template| template.kind == "Scene");
+    assert_eq!(preview(&template.unwrap().text).1, []);
 }
 
 #[test]
