@@ -71,7 +71,9 @@ pub use present::{Overlay, PresentAction, PresentState};
 pub use run::{OpeningState, RunState};
 pub use saving::use_saving_state;
 pub use scene::Picture;
-pub use scene_preview::{ClickedPart, SceneCheck, ScenePreviewAction, ScenePreviewState};
+pub use scene_preview::{
+    ClickedPart, SceneCheck, SceneCopy, ScenePreviewAction, ScenePreviewState,
+};
 pub use simulator::{CrashLog, Phase, REPORTS_MAX, SimulatorAction, SimulatorState};
 pub use sizes::{Divider, Sizes, WindowSize, is_window_narrow, window_size};
 pub use still::Still;
@@ -188,6 +190,8 @@ pub enum Action {
     Terminal(TerminalAction),
     /// Loads text into the editor.
     Edit(String),
+    /// Opens the copy of a scene in the editor.
+    EditSceneCopy(SceneCopy),
     /// Changes the preview of the scene file in the editor.
     ScenePreview(ScenePreviewAction),
     /// Sets the command whose change the manifest previews.
@@ -230,6 +234,7 @@ impl Reducible for Page {
             Action::Tutorial(action) => page.apply_tutorial(action),
             Action::Terminal(action) => page.apply_terminal(action),
             Action::Edit(text) => page.edit("", &text),
+            Action::EditSceneCopy(copy) => page.edit_scene_copy(&copy),
             Action::ScenePreview(action) => page.apply_scene_preview(action),
             Action::Preview(line) => page.run.previewed_command = line,
             Action::Filter(filter) => page.filter = filter,

@@ -53,8 +53,8 @@ pub fn footer(page: &Page, faults: Rc<Vec<FaultGroup>>, bus: &Bus) -> Html {
                     { deferred::html(|| lecturer::notes_window_content(page, bus)) }
                 }
             </keys::Keys>
-            if let Some(text) = page.present.copied_scene.clone() {
-                { deferred::html(|| html! { <OpenCopy {text} line={page.editor.copied_line} is_from_notes={page.present.lecture.is_from_notes} /> }) }
+            if let Some(copy) = page.present.copied_scene.clone() {
+                { deferred::html(|| html! { <OpenCopy {copy} is_from_notes={page.present.lecture.is_from_notes} /> }) }
             }
             { match page.present.overlay {
                 Some(Overlay::Overview) => deferred::REST.run(|| overview::overview(page)).unwrap_or_else(|| qr::loading(bus)),

@@ -21,8 +21,6 @@ pub struct EditorState {
     pub files_run: u32,
     /// The preview of the file in front, if that is a scene.
     pub scene: Rc<ScenePreviewState>,
-    /// The line at which the copy of a scene is about to open.
-    pub copied_line: Option<u32>,
 }
 
 impl EditorState {

@@ -13,7 +13,7 @@ use protocol::{
 };
 
 use super::terminal::screen::TerminalAction;
-use super::{Activity, Page};
+use super::{Activity, Page, SceneCopy};
 pub use route::Route;
 
 /// A sequence of slides: the built-in lecture, or one made from a tutorial's notes.
@@ -395,7 +395,9 @@ impl Page {
         match message {
             SceneMessage::Outline(scenes) => self.present.lecture.set_scenes(scenes),
             SceneMessage::Continued { address, show } => self.continue_scene(address, show),
-            SceneMessage::File { text, .. } => self.present.copied_scene = Some(text.into()),
+            SceneMessage::File { text, line, .. } => {
+                self.present.copied_scene = Some(SceneCopy { text: text.into(), line });
+            }
             // The connection's message handler changes the address.
             SceneMessage::Redirected(_) => {}
             SceneMessage::Timed { address, start, end } => {

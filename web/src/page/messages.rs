@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{FollowCommand, Frame, Message, Question, SceneMessage};
+use protocol::{FollowCommand, Frame, Message, Question};
 
 use super::simulator::CrashLog;
 use super::{Applied, Notice, Page, Phase, Tab};
@@ -80,12 +80,7 @@ impl Page {
                 self.navigation.finish_opening();
             }
             Message::Solution(solution) => self.run.solution = Some(Rc::new(solution)),
-            Message::Scene(message) => {
-                if let SceneMessage::File { line, .. } = message {
-                    self.editor.copied_line = line;
-                }
-                self.scene_changed(message);
-            }
+            Message::Scene(message) => self.scene_changed(message),
             Message::Course(course) => self.open_course(*course),
             Message::Tutorial(message) => self.tutorial_changed(message),
             Message::ExamDrawn(_) => self.learn.class.exam_results = None,

@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::Micros;
 
 use super::track::Track;
-use super::{Deck, LectureState, Move, Notice, Page, Position, Route, Still};
+use super::{Deck, LectureState, Move, Notice, Page, Position, Route, SceneCopy, Still};
 use crate::kit::display::{self, minutes};
 use crate::runs::presentation::{Bookmark, Presentation};
 
@@ -38,7 +38,7 @@ pub struct PresentState {
     /// The stage at which the user has opened a card, in a step that has none of its own.
     pub card_opened_at: Option<Position>,
     /// The file of a scene that is about to open in the editor.
-    pub copied_scene: Option<Rc<str>>,
+    pub copied_scene: Option<SceneCopy>,
     /// The still that the page has taken over from, until the user leaves its step.
     pub still: Option<Still>,
 }

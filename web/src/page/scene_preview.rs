@@ -47,11 +47,17 @@ pub struct ClickedPart {
     pub part: String,
 }
 
+/// The copy of a scene, for the editor.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SceneCopy {
+    pub text: Rc<str>,
+    /// The line of the stage that was on screen.
+    pub line: Option<u32>,
+}
+
 /// An action that changes the preview.
 #[derive(Clone, Debug)]
 pub enum ScenePreviewAction {
-    /// Opens the copy of a scene, with the cursor on this line.
-    OpenCopy(Rc<str>, Option<u32>),
     /// The cursor has moved to this line.
     Cursor(u32),
     /// The text has changed, and the cursor is now on this line.
@@ -86,8 +92,6 @@ impl ScenePreviewState {
 
     fn apply(&mut self, action: ScenePreviewAction) {
         match action {
-            // The preview starts over when the file arrives.
-            ScenePreviewAction::OpenCopy(..) => {}
             ScenePreviewAction::Cursor(line) => self.cursor_line = line,
             ScenePreviewAction::Edited(line) => {
                 self.cursor_line = line;
@@ -131,14 +135,15 @@ impl Page {
         (is_allowed && self.is_editing()).then_some(file)
     }
 
+    /// Opens the copy of a scene in the editor.
+    pub(super) fn edit_scene_copy(&mut self, copy: &SceneCopy) {
+        self.edit("", &copy.text);
+        self.editor.draft.line = copy.line;
+    }
+
     pub(super) fn apply_scene_preview(&mut self, action: ScenePreviewAction) {
-        match &action {
-            ScenePreviewAction::OpenCopy(text, line) => {
-                self.edit("", text);
-                self.editor.draft.line = *line;
-            }
-            ScenePreviewAction::Clicked(_) => self.reveal(Tab::Files),
-            _ => {}
+        if matches!(action, ScenePreviewAction::Clicked(_)) {
+            self.reveal(Tab::Files);
         }
         Rc::make_mut(&mut self.editor.scene).apply(action);
     }
@@ -148,7 +153,7 @@ impl Page {
 mod tests {
     use protocol::{FileMessage, FileView, Message};
 
-    use super::ScenePreviewAction::{Answered, Clicked, Cursor, Edited, OpenCopy, Started};
+    use super::ScenePreviewAction::{Answered, Clicked, Cursor, Edited, Started};
     use super::*;
     use crate::page::{Activity, LayoutState, Sizes, WindowSize, testing};
 
@@ -237,7 +242,7 @@ mod tests {
     #[test]
     fn a_copy_is_shown_at_its_line_although_another_file_arrives_first() {
         let mut page = Page::default();
-        page.apply_scene_preview(OpenCopy("scene:".into(), Some(7)));
+        page.edit_scene_copy(&SceneCopy { text: "scene:".into(), line: Some(7) });
         page.open_tab(Tab::Terminal);
         open(&mut page, "hello.yaml", false);
         assert!(page.editor.cursor_request().is_none());

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::gate;
 use crate::operations::open_run;
 use crate::operations::scene_link::{copy, scene_url};
-use crate::page::{Action, Bus, LectureState, Page, Picture, ScenePreviewAction};
+use crate::page::{Action, Bus, LectureState, Page, Picture, SceneCopy};
 use crate::places::share::embed_code;
 use crate::platform::deferred;
 use crate::runs::location::here;
@@ -22,10 +22,7 @@ pub fn on_edit_copy(scene: usize, bus: &Bus) -> Callback<MouseEvent> {
 /// Properties of [`OpenCopy`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenCopyProps {
-    /// The file.
-    pub text: Rc<str>,
-    /// The line of the stage that was on screen.
-    pub line: Option<u32>,
+    pub copy: SceneCopy,
     /// Whether the scene plays on a slide of the user's notes.
     pub is_from_notes: bool,
 }
@@ -35,13 +32,13 @@ pub struct OpenCopyProps {
 #[component]
 pub fn OpenCopy(props: &OpenCopyProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let OpenCopyProps { line, is_from_notes, .. } = *props;
-    use_effect_with(props.text.clone(), move |text| {
+    let is_from_notes = props.is_from_notes;
+    use_effect_with(props.copy.clone(), move |copy| {
         bus.visit.emit(None);
         if !is_from_notes {
             open_run::open_new_run(&bus);
         }
-        bus.act.emit(Action::ScenePreview(ScenePreviewAction::OpenCopy(text.clone(), line)));
+        bus.act.emit(Action::EditSceneCopy(copy.clone()));
     });
     Html::default()
 }
