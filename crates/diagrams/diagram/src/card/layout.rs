@@ -14,7 +14,7 @@ const USUAL_AREA: (f64, f64) = (424.0, 411.0);
 const FONT_SIZE_MAX: f64 = 28.0;
 /// The largest size for which output is wrapped.
 const WRAPPED_FONT_SIZE_MAX: f64 = 20.0;
-/// The size from which output isn't wrapped to make it larger.
+/// The size from which output with columns isn't wrapped to make it larger.
 const READABLE_FONT_SIZE: f64 = 14.0;
 /// The size of text that has to scroll, in a wide figure.
 const SCROLLING_FONT_SIZE: f64 = 14.0;
@@ -154,6 +154,15 @@ impl TextSpace {
     fn fit_output(&self, rows: &[CardRow]) -> Option<Fitted> {
         let readable = READABLE_FONT_SIZE * self.scale;
         let largest = WRAPPED_FONT_SIZE_MAX * self.scale;
+
+        // Text without columns or indentation loses nothing by wrapping, so it doesn't shrink first.
+        let is_prose = rows.iter().all(|row| !row.text.contains(table::COLUMN_GAP));
+        if is_prose {
+            return self
+                .unwrapped(rows, largest)
+                .or_else(|| self.wrapped(rows, FONT_SIZE_MIN..=largest, Continuation::Compact));
+        }
+
         self.unwrapped(rows, readable)
             .or_else(|| self.unwrapped(&table::fold(rows, usize::MAX), readable))
             .or_else(|| self.wrapped(rows, readable..=largest, Continuation::Aligned))

@@ -2,7 +2,7 @@
 
 use super::CardRow;
 
-const COLUMN_GAP: &str = "  ";
+pub(super) const COLUMN_GAP: &str = "  ";
 
 /// Returns whether a line is a row of column names.
 pub(super) fn is_header(line: &str) -> bool {

@@ -43,6 +43,14 @@ fn short_output_is_large() {
 }
 
 #[test]
+fn a_long_message_is_wrapped_instead_of_shrunk() {
+    for word_count in 1..40 {
+        let layout = layout(&"word ".repeat(word_count), &[], PROJECTOR, CardSpace::Half);
+        assert!(layout.font_size >= 20.0, "{layout:?}");
+    }
+}
+
+#[test]
 fn a_wide_table_is_folded_instead_of_shrunk() {
     let layout = layout(WIDE_NODES, &[], PROJECTOR, CardSpace::Half);
     assert!(layout.font_size >= 18.0 && !layout.overflows, "{layout:?}");
