@@ -97,7 +97,9 @@ fn files(cx: &DiagramContext<'_>, pod: &Pod, container: &Container) -> Option<Co
     }
 
     let running = cx.facts.container(pod, &container.name)?;
+    let security = container.security_context.as_ref();
     Some(ContainerFiles {
+        is_read_only: security.and_then(|it| it.read_only_root_filesystem) == Some(true),
         of_image: file_names(&running.image_paths()),
         written: file_names(&running.written_paths()),
     })

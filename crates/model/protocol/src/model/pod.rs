@@ -51,6 +51,8 @@ pub struct ContainerFiles {
     pub of_image: FileNames,
     /// The files that it has written, starting with the newest.
     pub written: FileNames,
+    /// Whether it has `readOnlyRootFilesystem`, so that it can write only to its volumes.
+    pub is_read_only: bool,
 }
 
 /// The start of a list of files.

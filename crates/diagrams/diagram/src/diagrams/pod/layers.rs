@@ -39,10 +39,15 @@ pub fn draw(painter: &mut Painter, area: Area, lane: &ContainerLane) -> Area {
     let (writable, _) = rest.split_bottom(layer_h, 0.0);
 
     // Only a running container has a writable layer.
-    let look = if lane.files.is_some() { Look::Normal } else { Look::Absent };
+    let is_read_only = lane.files.as_ref().is_some_and(|files| files.is_read_only);
+    let look = if lane.files.is_some() && !is_read_only { Look::Normal } else { Look::Absent };
     painter.panel(writable, look);
     let (name, written) = writable.padded(PADDING, GAP).split_top(NAME_H, 2.0);
-    let captions = [t!("pod-label-writable-long"), t!("pod-label-writable")];
+    let captions = if is_read_only {
+        [t!("pod-label-read-only-root-long"), t!("pod-label-read-only-root")]
+    } else {
+        [t!("pod-label-writable-long"), t!("pod-label-writable")]
+    };
     painter.first_label((name.x, name.center_y()), name.w, &captions, T13.quiet());
 
     if lane.failed_registry.is_some() {
