@@ -172,7 +172,12 @@ fn add_cells(line: &str, start: usize, columns: &[(usize, &str)], mentions: &mut
         let start = (start + from) as u32;
         let end = start + cell.len() as u32;
         if mentions[first_in_row..].iter().all(|other| other.end <= start || other.start >= end) {
-            mentions.push(Mention { start, end, key: key.clone(), field: field.into() });
+            mentions.push(Mention {
+                start,
+                end,
+                key: key.clone(),
+                field: field.link_text().into(),
+            });
         }
     }
     base::sort::by_key(&mut mentions[first_in_row..], |mention| mention.start);

@@ -7,16 +7,14 @@ mod state;
 use api::Object;
 use cluster::Cluster;
 
+use self::state::StateColumn;
+
 /// The field behind each column of kubectl's tables. The file's header describes its format.
 const COLUMNS: &str = include_str!("values/columns.txt");
 /// Maximum characters of a quoted value.
 const VALUE_MAX: usize = 48;
 /// The key of the row that applies to all kinds.
 const ANY: &str = "*";
-/// The field of a column that depends on the object's state.
-const DEPENDS_ON_STATE: &str = "?";
-/// The field of a column that no field holds.
-const COMPUTED: &str = "-";
 /// The lists whose items the inspector's summary shows by name.
 const LISTS: [&str; 5] = [
     "status.initContainerStatuses",
@@ -26,16 +24,69 @@ const LISTS: [&str; 5] = [
     "spec.taints",
 ];
 
-/// Returns each kind with its row of `columns.txt`.
-pub fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let lines = COLUMNS.lines().filter(|line| !line.starts_with('#'));
-    let lines = lines.map(|line| line.split_once(' ').unwrap_or((line, "")));
-    lines.flat_map(|(kinds, row)| kinds.split(',').map(move |kind| (kind, row)))
+/// The field that a column of a kubectl table shows.
+#[derive(Clone, Copy)]
+pub enum Field {
+    /// The path of a field, or the type of a condition.
+    Path(&'static str),
+    /// The field depends on the object's state.
+    DependsOnState(StateColumn),
+    /// No field holds the value.
+    Computed,
 }
 
-/// Returns the heading and field of each column in a row.
-pub fn columns(row: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
-    row.split(' ').filter_map(|column| column.split_once('='))
+impl Field {
+    /// Parses the field of a `HEADING=field` entry in `columns.txt`.
+    fn parse(heading: &str, text: &'static str) -> Field {
+        match text {
+            "?" => {
+                let column = StateColumn::from_heading(heading);
+                Field::DependsOnState(column.expect("every `?` in columns.txt is a StateColumn"))
+            }
+            "-" => Field::Computed,
+            path => Field::Path(path),
+        }
+    }
+
+    /// Returns the text for [`protocol::Mention::field`]. The page sends it back when the user
+    /// clicks the cell, and [`resolve_column`] reads it.
+    pub fn link_text(self) -> &'static str {
+        match self {
+            Field::Path(path) => path,
+            Field::DependsOnState(column) => column.heading(),
+            Field::Computed => "-",
+        }
+    }
+}
+
+/// A column of a kubectl table.
+pub struct Column {
+    /// The heading, with dashes in place of spaces.
+    pub heading: &'static str,
+    pub field: Field,
+}
+
+/// One kind's row of `columns.txt`.
+pub struct Row {
+    /// The kind's singular name, or [`ANY`].
+    pub kind: &'static str,
+    /// The `HEADING=field` entries, separated by spaces.
+    entries: &'static str,
+}
+
+impl Row {
+    /// Returns the columns in the order in which kubectl prints them.
+    pub fn columns(&self) -> impl Iterator<Item = Column> {
+        let entries = self.entries.split(' ').filter_map(|entry| entry.split_once('='));
+        entries.map(|(heading, text)| Column { heading, field: Field::parse(heading, text) })
+    }
+}
+
+/// Returns a row for each kind in `columns.txt`.
+pub fn rows() -> impl Iterator<Item = Row> {
+    let lines = COLUMNS.lines().filter(|line| !line.starts_with('#'));
+    let lines = lines.map(|line| line.split_once(' ').unwrap_or((line, "")));
+    lines.flat_map(|(kinds, entries)| kinds.split(',').map(move |kind| Row { kind, entries }))
 }
 
 /// Returns the kinds whose table could have these headings, most likely first.
@@ -44,40 +95,38 @@ pub fn kinds_with<'a>(headings: impl Iterator<Item = &'a str>) -> Vec<&'static s
     let wanted: Vec<String> = wanted.map(|name| name.replace(' ', "-")).collect();
 
     // The best rows have the longest prefix in common with the headings.
-    let shared_count = |row| {
-        columns(row).zip(&wanted).take_while(|((heading, _), wanted)| heading == wanted).count()
+    let shared_count = |row: &Row| {
+        let pairs = row.columns().zip(&wanted);
+        pairs.take_while(|(column, heading)| column.heading == heading.as_str()).count()
     };
-    let best_count = rows().map(|(_, row)| shared_count(row)).max().unwrap_or(0);
+    let best_count = rows().map(|row| shared_count(&row)).max().unwrap_or(0);
 
     let mut found: Vec<_> = rows().collect();
     if best_count == 0 {
-        found.retain(|(_, row)| wanted.is_empty() && row.is_empty());
+        found.retain(|row| wanted.is_empty() && row.entries.is_empty());
     } else {
-        found.retain(|(_, row)| shared_count(row) == best_count);
+        found.retain(|row| shared_count(row) == best_count);
     }
-    base::sort::by_key(&mut found, |(_, row)| columns(row).count());
-    found.into_iter().map(|(kind, _)| kind).collect()
+    base::sort::by_key(&mut found, |row| row.columns().count());
+    found.into_iter().map(|row| row.kind).collect()
 }
 
-/// Returns the field that a column shows. If that depends on the object's state, returns the
-/// heading, which [`resolve_column`] resolves.
-pub fn of_column(kind: &str, column: &str) -> Option<&'static str> {
-    let column = column.replace(' ', "-");
-    let (_, row) = rows().find(|(other, _)| *other == kind)?;
-    let (name, field) = columns(row).find(|(name, _)| *name == column)?;
-    Some(if field == DEPENDS_ON_STATE { name } else { field })
+/// Returns the field that the column with this heading shows in the table of `kind`.
+pub fn of_column(kind: &str, heading: &str) -> Option<Field> {
+    let heading = heading.replace(' ', "-");
+    let row = rows().find(|row| row.kind == kind)?;
+    let column = row.columns().find(|column| column.heading == heading)?;
+    Some(column.field)
 }
 
-/// Resolves a heading from [`of_column`] to the field that it currently shows. Other fields are
-/// returned unchanged.
-pub fn resolve_column(object: Option<&Object>, field: &str) -> String {
-    match (field, object) {
-        ("STATUS", Some(object)) => state::status(object),
-        ("RESTARTS", Some(object)) => state::restarts(object),
-        ("EXTERNAL-IP", Some(object)) => state::external(object),
-        // For a deleted object, the empty path explains the deletion.
-        ("STATUS" | "RESTARTS" | "EXTERNAL-IP", None) => String::new(),
-        _ => field.into(),
+/// Resolves the text of a [`protocol::Value::Field`] to a path. The heading of a [`StateColumn`]
+/// becomes the field that it currently shows, and any other text is returned unchanged.
+pub fn resolve_column(object: Option<&Object>, text: &str) -> String {
+    let Some(column) = StateColumn::from_heading(text) else { return text.into() };
+    match object {
+        Some(object) => column.resolve(object),
+        // The empty path stands for the whole object, so it explains the deletion.
+        None => String::new(),
     }
 }
 
@@ -93,15 +142,31 @@ pub fn named(cluster: &Cluster, object: &Object, name: &str) -> Option<(Object, 
 
     // The label of a row is capitalized. Any other name is that of an item, such as a container.
     let field = if name.starts_with(char::is_uppercase) {
-        let column = name.to_uppercase();
-        let known = of_column(kind, &column).or_else(|| of_column(ANY, &column));
-        let known = known.map(|field| resolve_column(Some(object), field));
-        known.or_else(|| item(object, &LISTS, name)).unwrap_or_else(|| name.into())
+        of_summary_row(object, name)?
     } else {
-        let others = ["spec.initContainers", "spec.containers", "status.conditions"];
-        item(object, &LISTS, name).or_else(|| item(object, &others, name))?
+        of_item(object, name)?
     };
-    (field != COMPUTED).then(|| (object.clone(), field))
+    Some((object.clone(), field))
+}
+
+/// Returns the field behind a row of the inspector's summary, or `None` if its value is computed.
+fn of_summary_row(object: &Object, label: &str) -> Option<String> {
+    let heading = label.to_uppercase();
+    let field = of_column(object.info().singular, &heading).or_else(|| of_column(ANY, &heading));
+
+    match field {
+        Some(Field::Path(path)) => Some(path.into()),
+        Some(Field::DependsOnState(column)) => Some(column.resolve(object)),
+        Some(Field::Computed) => None,
+        // The label names a list item, such as `InternalIP`, or else a condition.
+        None => Some(item(object, &LISTS, label).unwrap_or_else(|| label.into())),
+    }
+}
+
+/// Returns the path of the container, taint or other list item that has this name.
+fn of_item(object: &Object, name: &str) -> Option<String> {
+    let other_lists = ["spec.initContainers", "spec.containers", "status.conditions"];
+    item(object, &LISTS, name).or_else(|| item(object, &other_lists, name))
 }
 
 /// Returns the path of item `name` in the first of `lists` that has one.

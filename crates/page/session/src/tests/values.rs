@@ -3,7 +3,7 @@
 use api::schema::Ty;
 use protocol::{Clock, Command, Speed, Start, TimeCommand, Value};
 
-use crate::observe::values::{columns, kinds_with, of_column, rows};
+use crate::observe::values::{Field, kinds_with, of_column, rows};
 use crate::tests::page::Page;
 
 /// Opens a file from `content/examples` and runs it for `seconds`.
@@ -23,7 +23,7 @@ fn check(page: &mut Page, key: &str, value: Value, want: &str) {
 }
 
 fn cell(kind: &str, column: &str) -> Value {
-    Value::Field(of_column(kind, column).unwrap().into())
+    Value::Field(of_column(kind, column).unwrap().link_text().into())
 }
 
 fn named(name: &str) -> Value {
@@ -114,9 +114,16 @@ fn every_column_field_exists_in_the_schema() {
         Ty::Open | Ty::Any => Some(ty),
         _ => None,
     };
-    for (kind, row) in rows().filter(|(kind, _)| *kind != "*") {
+    for row in rows().filter(|row| row.kind != "*") {
+        let kind = row.kind;
         let info = api::KINDS.iter().rfind(|info| info.singular == kind).expect(kind);
-        for (_, field) in columns(row).filter(|(_, field)| field.starts_with(char::is_lowercase)) {
+        for column in row.columns() {
+            let Field::Path(field) = column.field else { continue };
+            // A capitalized name is the type of a condition.
+            if !field.starts_with(char::is_lowercase) {
+                continue;
+            }
+
             let path: history::Path = field.parse().unwrap();
             let found = path.steps().iter().try_fold(Ty::Struct(info.schema), inner);
             assert!(found.is_some(), "{kind} has no {field}");

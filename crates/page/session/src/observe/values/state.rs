@@ -6,8 +6,43 @@ use api::core::v1::{ContainerStatus, Node, Pod, Service};
 
 const DELETED: &str = "metadata.deletionTimestamp";
 
+/// A kubectl column whose field depends on the object's state.
+#[derive(Clone, Copy)]
+pub enum StateColumn {
+    Status,
+    Restarts,
+    ExternalIp,
+}
+
+impl StateColumn {
+    const ALL: [Self; 3] = [Self::Status, Self::Restarts, Self::ExternalIp];
+
+    /// Returns the column that has this heading.
+    pub fn from_heading(heading: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|column| column.heading() == heading)
+    }
+
+    /// Returns the heading that kubectl prints.
+    pub fn heading(self) -> &'static str {
+        match self {
+            Self::Status => "STATUS",
+            Self::Restarts => "RESTARTS",
+            Self::ExternalIp => "EXTERNAL-IP",
+        }
+    }
+
+    /// Returns the field that the column currently shows for `object`.
+    pub fn resolve(self, object: &Object) -> String {
+        match self {
+            Self::Status => status(object),
+            Self::Restarts => restarts(object),
+            Self::ExternalIp => external(object),
+        }
+    }
+}
+
 /// Returns the field behind the STATUS column.
-pub fn status(object: &Object) -> String {
+fn status(object: &Object) -> String {
     if let Some(pod) = object.get::<Pod>() {
         return of_pod(pod);
     }
@@ -53,14 +88,14 @@ fn of_pod(pod: &Pod) -> String {
 }
 
 /// Returns the `restartCount` field of the container with the most restarts.
-pub fn restarts(object: &Object) -> String {
+fn restarts(object: &Object) -> String {
     let all = object.get::<Pod>().into_iter().flat_map(containers);
     let most = all.max_by_key(|(_, container)| container.restart_count);
     most.map_or("status.containerStatuses".into(), |(place, _)| format!("{place}.restartCount"))
 }
 
 /// Returns the field behind a Service's EXTERNAL-IP column.
-pub fn external(object: &Object) -> String {
+fn external(object: &Object) -> String {
     let field = match object.get::<Service>().map(|service| service.spec.type_.as_str()) {
         Some("LoadBalancer") => "status.loadBalancer",
         Some("ExternalName") => "spec.externalName",
