@@ -1,22 +1,23 @@
 //! The lesson list: the course, the incidents, practice exams and the user's progress.
 
+mod transfer;
+
 use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{ExamResults, LECTURES, LessonCard, SCENES, SceneAddress};
-use web_sys::HtmlInputElement;
+use protocol::{Exam, ExamResults, LECTURES, LessonCard, SCENES, SceneAddress};
 use yew::prelude::*;
 
 use super::exam::{self, ExamSetup, Results, TaskBar};
+use super::progress;
+use super::started::{self, Started};
 use super::tracks::LessonList;
-use super::{progress, started};
-use crate::gate::Cleared;
 use crate::operations::saved_exam;
-use crate::page::{Bus, use_language};
+use crate::page::Bus;
 use crate::platform::language;
-use crate::widgets::buttons::{self, CopyButton};
-use crate::widgets::guide_links;
+use crate::widgets::{buttons, guide_links};
+use transfer::ProgressTransfer;
 
 /// Properties of [`Course`].
 #[derive(Clone, PartialEq, Properties)]
@@ -71,84 +72,36 @@ pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let done = use_state(progress::done);
     let render = use_force_update();
-    let show = |tab: CourseTab| {
-        let render = render.clone();
-        Callback::from(move |()| {
-            TAB.set(tab);
-            render.force_update();
-        })
-    };
 
-    if TAB.get() == CourseTab::Results {
-        match saved_exam::finished() {
-            // The results belong to the user's own worker, which is paused.
-            Some(_) if props.is_viewing => {}
-            Some(exam) => {
-                return html! {
-                    <div class="body course">
-                        <Results {exam} results={props.exam_results.clone()}
-                            navigation={exam::TaskNavigation { learn: show(CourseTab::Own), setup: show(CourseTab::Exam), results: show(CourseTab::Results) }} />
-                    </div>
-                };
-            }
-            None => TAB.set(CourseTab::Exam),
-        }
+    let cards = TabCards::new(props);
+    let open = resolve_tab(&cards);
+
+    // While another cluster is being viewed, the user's own worker is paused and has no results.
+    if open == CourseTab::Results
+        && !props.is_viewing
+        && let Some(exam) = saved_exam::finished()
+    {
+        return results_view(exam, props, &render);
     }
 
-    let (incidents, course): (Vec<_>, Vec<_>) =
-        props.lessons.iter().partition(|card| card.incident);
-    let custom_lessons: Vec<_> = props.own.iter().flat_map(|custom| &custom.lessons).collect();
-    let open = if TAB.get() == CourseTab::Own && custom_lessons.is_empty() {
-        CourseTab::Lessons
-    } else {
-        TAB.get()
-    };
-    let featured = if open == CourseTab::Own { &custom_lessons } else { &course };
-
-    // The banner suggests the lesson that the user left last, or else the first unfinished one.
+    let featured = if open == CourseTab::Own { &cards.own } else { &cards.built_in };
     let started = if props.is_viewing { Vec::new() } else { started::all() };
-    let unfinished = || featured.iter().copied().filter(|card| !done.contains(&card.name));
-    let resumable =
-        started.iter().find_map(|lesson| unfinished().find(|card| card.name == lesson.name));
-    let next = resumable.or_else(|| unfinished().next());
     let list = LessonList {
         bus: &bus,
         done: &done,
         started: &started,
-        next,
+        next: next_lesson(featured, &done, &started),
         is_viewing: props.is_viewing,
     };
 
-    let tab = |tab: CourseTab, title: &str, cards: &[&LessonCard]| {
-        let is_open = open == tab;
-        // The Exam tab opens on the last results, if there are any.
-        let target = if tab == CourseTab::Exam { CourseTab::Results } else { tab };
-        let onclick = show(target).reform(|_: MouseEvent| ());
-        html! {
-            <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
-                { title }
-                if !cards.is_empty() {
-                    <small>{ format!(" {}/{}", list.count_done(cards), cards.len()) }</small>
-                }
-            </button>
-        }
-    };
-
+    let tab_bar = TabBar { open, list: &list, render: &render };
     let content = match open {
         CourseTab::Own => {
-            list.tracks(&custom_lessons, props.own.as_ref().map_or(&[], |custom| &custom.summaries))
+            list.tracks(&cards.own, props.own.as_ref().map_or(&[], |own| &own.summaries))
         }
-        CourseTab::Lessons => list.tracks(&course, &[]),
-        CourseTab::Incidents => incident_lists(&list, &incidents),
-        CourseTab::Exam | CourseTab::Results => html! {
-            <section class="course-wide">
-                if saved_exam::unfinished().is_some() {
-                    <TaskBar at={None::<usize>} onend={show(CourseTab::Results)} />
-                } else {
-                    <ExamSetup onresults={saved_exam::finished().map(|_| show(CourseTab::Results))} />
-                }
-            </section>
-        },
+        CourseTab::Lessons => list.tracks(&cards.built_in, &[]),
+        CourseTab::Incidents => incident_lists(&list, &cards.incidents),
+        CourseTab::Exam | CourseTab::Results => exam_section(&render),
     };
 
     html! {
@@ -158,14 +111,7 @@ pub fn Course(props: &CourseProps) -> Html {
             }
             { list.banner(featured) }
             <div class="course-bar">
-                <div class="tabs" role="group" aria-label={t!("web-course-title")}>
-                    if let Some(course) = &props.own {
-                        { tab(CourseTab::Own, &course.title, &custom_lessons) }
-                    }
-                    { tab(CourseTab::Lessons, t!("web-course-tab-lessons"), &course) }
-                    { tab(CourseTab::Incidents, t!("web-course-tab-incidents"), &incidents) }
-                    { tab(CourseTab::Exam, t!("web-course-exam"), &[]) }
-                </div>
+                { tab_bar.view(props.own.as_deref(), &cards) }
                 <Languages lessons={props.lessons.clone()} />
             </div>
             <div class="course-grid">{ content }</div>
@@ -173,6 +119,122 @@ pub fn Course(props: &CourseProps) -> Html {
                 <ProgressTransfer lessons={props.lessons.clone()} done={done.clone()} />
             </div>
         </div>
+    }
+}
+
+/// The lessons of each tab.
+struct TabCards<'a> {
+    own: Vec<&'a LessonCard>,
+    built_in: Vec<&'a LessonCard>,
+    incidents: Vec<&'a LessonCard>,
+}
+
+impl<'a> TabCards<'a> {
+    fn new(props: &'a CourseProps) -> Self {
+        let own = props.own.iter().flat_map(|own| &own.lessons).collect();
+        let (incidents, built_in) = props.lessons.iter().partition(|card| card.incident);
+        TabCards { own, built_in, incidents }
+    }
+}
+
+/// Returns the tab to show: the chosen one, or its fallback if it has no content.
+fn resolve_tab(cards: &TabCards<'_>) -> CourseTab {
+    match TAB.get() {
+        CourseTab::Own if cards.own.is_empty() => CourseTab::Lessons,
+        CourseTab::Results if saved_exam::finished().is_none() => {
+            // This fallback is stored, so that results that appear later don't replace the list.
+            TAB.set(CourseTab::Exam);
+            CourseTab::Exam
+        }
+        tab => tab,
+    }
+}
+
+/// Returns a callback that opens `tab`.
+fn show_tab(tab: CourseTab, render: &UseForceUpdateHandle) -> Callback<()> {
+    let render = render.clone();
+    Callback::from(move |()| {
+        TAB.set(tab);
+        render.force_update();
+    })
+}
+
+/// Returns the unfinished lesson that the user left last, or else the first unfinished one.
+fn next_lesson<'a>(
+    cards: &[&'a LessonCard],
+    done: &[String],
+    started: &[Started],
+) -> Option<&'a LessonCard> {
+    let mut unfinished = cards.iter().copied().filter(|card| !done.contains(&card.name));
+    let resumable =
+        started.iter().find_map(|lesson| unfinished.clone().find(|card| card.name == lesson.name));
+    resumable.or_else(|| unfinished.next())
+}
+
+/// The buttons that switch tabs.
+struct TabBar<'a> {
+    open: CourseTab,
+    list: &'a LessonList<'a>,
+    render: &'a UseForceUpdateHandle,
+}
+
+impl TabBar<'_> {
+    fn view(&self, own: Option<&protocol::Course>, cards: &TabCards<'_>) -> Html {
+        html! {
+            <div class="tabs" role="group" aria-label={t!("web-course-title")}>
+                if let Some(own) = own {
+                    { self.button(CourseTab::Own, &own.title, &cards.own) }
+                }
+                { self.button(CourseTab::Lessons, t!("web-course-tab-lessons"), &cards.built_in) }
+                { self.button(CourseTab::Incidents, t!("web-course-tab-incidents"), &cards.incidents) }
+                { self.button(CourseTab::Exam, t!("web-course-exam"), &[]) }
+            </div>
+        }
+    }
+
+    fn button(&self, tab: CourseTab, title: &str, cards: &[&LessonCard]) -> Html {
+        let is_open = self.open == tab;
+
+        // The Exam tab opens on the last results, if there are any.
+        let target = if tab == CourseTab::Exam { CourseTab::Results } else { tab };
+        let onclick = show_tab(target, self.render).reform(|_: MouseEvent| ());
+
+        html! {
+            <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
+                { title }
+                if !cards.is_empty() {
+                    <small>{ format!(" {}/{}", self.list.count_done(cards), cards.len()) }</small>
+                }
+            </button>
+        }
+    }
+}
+
+/// Renders the results of a finished exam, which replace the whole list.
+fn results_view(exam: Exam, props: &CourseProps, render: &UseForceUpdateHandle) -> Html {
+    let navigation = exam::TaskNavigation {
+        learn: show_tab(CourseTab::Own, render),
+        setup: show_tab(CourseTab::Exam, render),
+        results: show_tab(CourseTab::Results, render),
+    };
+
+    html! {
+        <div class="body course">
+            <Results {exam} results={props.exam_results.clone()} {navigation} />
+        </div>
+    }
+}
+
+/// Renders the tasks of the unfinished exam, or else the form for a new one.
+fn exam_section(render: &UseForceUpdateHandle) -> Html {
+    html! {
+        <section class="course-wide">
+            if saved_exam::unfinished().is_some() {
+                <TaskBar at={None::<usize>} onend={show_tab(CourseTab::Results, render)} />
+            } else {
+                <ExamSetup onresults={saved_exam::finished().map(|_| show_tab(CourseTab::Results, render))} />
+            }
+        </section>
     }
 }
 
@@ -241,42 +303,5 @@ fn Languages(props: &LanguagesProps) -> Html {
     let choice = |code: String| buttons::language_button(&code, language::tag(&code), &bus);
     html! {
         <p class="row">{ t!("web-course-language") }<span class="choice">{ for codes.into_iter().map(choice) }</span></p>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ProgressTransferProps {
-    lessons: Rc<Vec<LessonCard>>,
-    done: UseStateHandle<Vec<String>>,
-}
-
-/// Renders the progress code, and the field for importing one from another computer.
-#[component]
-fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
-    use_language();
-    let is_invalid = use_state(|| false);
-    let onchange = {
-        let props = props.clone();
-        let is_invalid = is_invalid.setter();
-        Callback::from(move |event: Event| {
-            let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            let names = progress::read(&props.lessons, &field.value());
-            is_invalid.set(names.is_none());
-            if let Some(names) = names {
-                progress::add(names);
-                props.done.set(progress::done());
-                field.set_value("");
-            }
-        })
-    };
-
-    let code = progress::code(&props.lessons, &props.done);
-    html! {
-        <section>
-            <h2>{ t!("web-course-transfer") }</h2>
-            <p class="row"><code>{ code.clone() }</code><CopyButton text={Cleared::without_run(code)} label={t!("web-course-copy")} /></p>
-            <label>{ t!("web-course-enter") }<input type="text" autocomplete="off" {onchange} aria-invalid={is_invalid.to_string()} /></label>
-            <p class="problem" role="status">{ if *is_invalid { t!("web-course-invalid") } else { "" } }</p>
-        </section>
     }
 }

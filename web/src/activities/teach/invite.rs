@@ -1,27 +1,27 @@
 //! The form that creates a class link.
 
+mod link;
+mod tasks;
+
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{
-    ClassCommand, ClassLink, ClassMessage, Command, EXAM_PRESETS, Exam, Export, FROM, LessonCard,
-    Locks, Message,
-};
+use protocol::{EXAM_PRESETS, FROM, LessonCard, Locks};
 use yew::prelude::*;
 
 use super::card_title;
 use crate::activities::author::LinkValidation;
 use crate::activities::learn::exam::LIMITS_MINUTES;
-use crate::gate::{Cleared, use_gate};
+use crate::gate::use_gate;
 use crate::kit::icon;
 use crate::kit::select::Select;
-use crate::operations::job::run_job;
-use crate::operations::saved_exam::unix_seconds;
 use crate::page::{Bus, ShareState};
 use crate::places::share::qr_code;
 use crate::platform::dom::input_value;
-use crate::runs::location::{self, url};
+use crate::runs::location;
 use crate::widgets::buttons::CopyButton;
+use link::{Target, invite_url};
+use tasks::{Task, TaskRequest, use_tasks};
 
 /// Properties of [`ClassLinkForm`].
 #[derive(Clone, PartialEq, Properties)]
@@ -80,34 +80,23 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
     let state = use_state(InviteForm::default);
     let form = &*state;
-    let tasks = use_tasks(form);
+    let tasks = use_tasks(TaskRequest::for_form(form));
+    let loaded_tasks = tasks.as_deref().unwrap_or_default();
 
-    let options = options(form.kind, props, tasks.as_deref().unwrap_or_default());
+    let options = options(form.kind, props, loaded_tasks);
     let value = match options.first() {
         Some((first, _)) if form.choice.is_empty() => first.to_string(),
         _ => form.choice.clone(),
     };
 
-    // A cluster without a lesson has nothing to submit, so it gets a plain share link.
-    let is_cluster = props.share.lesson.is_none()
-        && props.share.fragment.as_deref() == Some(&value)
-        && form.kind == Kind::Lesson;
-    let is_own_lesson = props.share.lesson.as_ref().is_some_and(|lesson| lesson.fragment == value);
+    let target = Target::classify(form.kind, &value, &props.share);
+    let gate = use_gate(&bus.send, target.export(&value));
+    let link = target
+        .cleared(&value, gate.cleared)
+        .and_then(|cleared| invite_url(target, &cleared, form, loaded_tasks));
 
-    // Every other choice is the name of built-in content, or an address that the teacher typed.
-    let export = (is_cluster || is_own_lesson).then(|| Export::Link(value.clone()));
-    let gate = use_gate(&bus.send, export.clone());
-    let target =
-        if export.is_some() { gate.cleared } else { Some(Cleared::without_run(value.clone())) };
-    let link = target.and_then(|target| {
-        if is_cluster {
-            return Some(url(&target));
-        }
-        let class_link = class_link(form, &target, tasks.as_deref().unwrap_or_default())?;
-        Some(url(&target.wrap(|_| class_link.to_string())))
-    });
-
-    let is_assigned = !is_cluster && (form.is_touched || props.share.lesson.is_some());
+    let is_assigned =
+        target != Target::Cluster && (form.is_touched || props.share.lesson.is_some());
     let onassign = props.onassign.clone();
     let assigned_link = if is_assigned { link.clone() } else { None };
     use_effect_with(assigned_link, move |link| {
@@ -117,12 +106,15 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     });
 
     // A lesson that comes from the editor has no running cluster, and is known to be valid.
-    let is_running_lesson =
-        props.share.fragment.is_some() && (is_own_lesson || value.starts_with(FROM));
-    let unvalidated = if is_running_lesson { props.share.lesson.as_ref() } else { None };
+    let unvalidated = match target {
+        Target::OwnLesson | Target::LessonByAddress if props.share.fragment.is_some() => {
+            props.share.lesson.as_ref()
+        }
+        _ => None,
+    };
 
     let note = match form.kind {
-        Kind::Lesson if is_cluster => t!("web-teach-invite-cluster"),
+        Kind::Lesson if target == Target::Cluster => t!("web-teach-invite-cluster"),
         Kind::Lesson => t!("web-teach-invite-lesson"),
         Kind::Track => t!("web-assign-track-note"),
         Kind::Exam | Kind::Task => t!("web-assign-exam-note"),
@@ -133,7 +125,7 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
         <section class="invite" tabindex="-1">
             <div>
                 { card_title(icon::LINK, t!("web-teach-invite"), t!("web-teach-invite-note")) }
-                { controls(&state, options, value, is_cluster) }
+                { controls(&state, options, value, target) }
                 <p>{ note }</p>
                 if let Some(lesson) = unvalidated {
                     <LinkValidation link={lesson.fragment.clone()} />
@@ -158,7 +150,7 @@ fn controls(
     state: &UseStateHandle<InviteForm>,
     options: Options,
     value: String,
-    is_cluster: bool,
+    target: Target,
 ) -> Html {
     let form = &**state;
     let onchoose = edit(state, |form, value| form.choice = value);
@@ -177,7 +169,7 @@ fn controls(
                 if matches!(form.kind, Kind::Exam | Kind::Task) {
                     { limit_select(state) }
                     { lock_checkbox(t!("web-assign-results"), state, |locks| &mut locks.solution) }
-                } else if !is_cluster {
+                } else if target != Target::Cluster {
                     { lock_checkbox(t!("web-teach-hints"), state, |locks| &mut locks.hints) }
                     { lock_checkbox(t!("web-teach-solutions"), state, |locks| &mut locks.solution) }
                 }
@@ -230,7 +222,7 @@ fn lock_checkbox(
     html! { <label class="check"><input type="checkbox" checked={!is_locked} {onchange} />{ label }</label> }
 }
 
-fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -> Options {
+fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[Task]) -> Options {
     let mut options = Options::new();
     let mut add =
         |value: &str, label: &str| options.push((value.to_owned().into(), label.to_owned().into()));
@@ -269,69 +261,11 @@ fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[(String, String)]) -
             }
         }
         Kind::Task => {
-            for (name, title) in tasks {
-                add(name, title);
+            for task in tasks {
+                add(&task.name, task.title.as_deref().unwrap_or_default());
             }
         }
         Kind::Address => {}
     }
     options
-}
-
-/// Returns the link for the chosen `value`, or `None` while something is missing.
-fn class_link(form: &InviteForm, value: &str, tasks: &[(String, String)]) -> Option<ClassLink> {
-    let names: Vec<&str> = tasks.iter().map(|(name, _)| name.as_str()).collect();
-    let exam = format!("exam/{}/", LIMITS_MINUTES[form.limit]);
-    let (prefix, target) = match form.kind {
-        Kind::Lesson | Kind::Track => ("", value.to_owned()),
-        Kind::Exam => (&*exam, names.join(",")),
-        Kind::Task => (&*exam, value.to_owned()),
-        Kind::Address => (FROM, value.rsplit(FROM).next()?.trim().replace(' ', "%20")),
-    };
-    (!target.is_empty())
-        .then(|| ClassLink { locks: form.locks, lesson: format!("{prefix}{target}") })
-}
-
-/// Returns the names and titles of an exam's tasks, or of all tasks if the teacher chooses one. The
-/// list is empty until the worker has answered.
-#[hook]
-fn use_tasks(form: &InviteForm) -> Result<Vec<(String, String)>, String> {
-    let worker = use_mut_ref(|| None);
-    let answer = use_state(|| None);
-    let preset = EXAM_PRESETS.iter().position(|(name, _)| *name == form.choice).unwrap_or(0);
-    let question = (form.kind, (form.kind == Kind::Exam).then_some((preset, form.limit)));
-
-    let setter = answer.setter();
-    use_effect_with(question, move |&question| {
-        let command = match question {
-            (_, Some((preset, limit))) => Command::DrawExam {
-                mix: EXAM_PRESETS[preset].1.to_vec(),
-                minutes: LIMITS_MINUTES[limit],
-                began: unix_seconds(),
-            },
-            (Kind::Task, _) => Command::Class(ClassCommand::ListTasks),
-            _ => return,
-        };
-
-        setter.set(None);
-        let on_message = move |message| {
-            let tasks = match message {
-                Message::ExamDrawn(text) => {
-                    let tasks = Exam::parse(&text).unwrap_or_default().tasks;
-                    Ok(tasks.iter().map(|task| (task.name().to_owned(), String::new())).collect())
-                }
-                Message::Class(ClassMessage::Outline(outline)) => Ok(outline.parts),
-                Message::Class(ClassMessage::Failed(reason)) => Err(reason),
-                _ => return false,
-            };
-            setter.set(Some((question, tasks)));
-            true
-        };
-        run_job(&worker, command, on_message.into());
-    });
-
-    match &*answer {
-        Some((answered, tasks)) if *answered == question => tasks.clone(),
-        _ => Ok(Vec::new()),
-    }
 }
