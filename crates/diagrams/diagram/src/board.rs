@@ -98,8 +98,8 @@ impl Board {
             self.choices = Rc::new(choices.clone());
         }
 
-        // A frame has one operation for each item. Removals go first, so that the items which replace
-        // others take their slots, as the nodes of a new cluster do.
+        // Free the slots first, so that the items which replace others take their places, as the nodes
+        // of a new cluster do.
         for op in &frame.ops {
             if let Op::Remove(key) = op {
                 self.remove(key);
@@ -110,7 +110,7 @@ impl Board {
         for op in &frame.ops {
             match op {
                 Op::Upsert(item) => self.upsert(item),
-                Op::Remove(_) => {}
+                Op::Remove(key) => self.remove(key),
                 Op::Move { key, parent } => self.move_to(key, parent),
                 Op::Pulse(pulse) => pulses.push(pulse.clone()),
             }
