@@ -36,9 +36,6 @@ pub fn script(text: &str) -> Result<String, String> {
             None if prompted && !is_command(line) => continue,
             None => line,
         };
-        if only_loads_completion(command) {
-            continue;
-        }
 
         let command = ascii_punctuation(command);
         let has_text_below =
@@ -62,11 +59,6 @@ fn continued_line(line: &str, is_prompted: bool, open: &Open) -> String {
     let line = line.strip_prefix("> ").filter(|_| is_prompted).unwrap_or(line);
     let line = if line == ">" && is_prompted { "" } else { line };
     if open.document.is_some() { line.to_string() } else { ascii_punctuation(line) }
-}
-
-/// Returns whether a line does nothing but load kubectl's completion, which is built in.
-fn only_loads_completion(line: &str) -> bool {
-    line.starts_with("source <(kubectl completion") && !line.contains([';', '&'])
 }
 
 fn is_command(line: &str) -> bool {
@@ -348,10 +340,6 @@ mod tests {
         );
         check("# kubectl get pods", "kubectl get pods");
         check("echo $HOME # kubectl", "echo $HOME # kubectl");
-        check(
-            "alias k=kubectl\nsource <(kubectl completion bash)\nk get po",
-            "alias k=kubectl\nk get po",
-        );
     }
 
     #[test]
