@@ -17,6 +17,7 @@ open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: {
 open-lms-work-mismatch = Der Arbeitsstand auf der Lernplattform ist beschädigt oder gehört zu einer anderen Version dieser Lektion. Sie beginnt deshalb von vorn. Die Punkte bleiben erhalten.
 open-link-without-scene = Dieser Link enthält keine Szene. Entferne scene/ aus der Adresse, um seinen Cluster zu öffnen.
 open-scene-without-task = Diese Szene hat keine Aufgabe.
+open-story-limit = Die Ziele dieser Szene überschreiten die Grenzen einer Szene. Welche, zeigt orrery lesson check für ihre Datei.
 open-scene-without-link = Diese Szene war zu lang, um in ihre Adresse zu passen. Öffne ihre Datei erneut.
 open-unknown-scene = Diese Szene gibt es in der Vorlesung nicht. Verwende eine Adresse von #scene/1 bis #scene/{ $count }.
 open-lecture-download = Die Vorlesung konnte nicht heruntergeladen werden. Prüfe deine Verbindung und versuche es noch einmal.

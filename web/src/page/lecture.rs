@@ -415,6 +415,8 @@ impl Page {
                     scene.status = status;
                 }
             }
+            // The article around a figure shows its goals.
+            SceneMessage::Goal(_) => {}
         }
     }
 }

@@ -13,7 +13,7 @@ mod viewer;
 
 use base::shell_lines::joined_lines;
 use i18n::t;
-use protocol::{Answer, FutureSide, StageCard, StageOutline, StatusIcon, View};
+use protocol::{Answer, FutureSide, GoalStatus, StageCard, StageOutline, StatusIcon, View};
 
 use crate::diagrams::{TOP, application};
 use crate::svg::escaped;
@@ -41,8 +41,10 @@ pub const TOKENS: &str = include_str!("../../../../web/styles/tokens.css");
 /// The stills of one scene.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SceneStills {
-    /// The end of each stage, in order.
+    /// The end of each stage, in order. In a story, the moment at which its goal opens.
     pub stages: Vec<Still>,
+    /// For each stage, how its goal has ended when it was done for the reader.
+    pub goals: Vec<Option<GoalStatus>>,
     /// The start of its chapter's task.
     pub task: Option<Still>,
 }

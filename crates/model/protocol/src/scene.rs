@@ -1,6 +1,7 @@
 //! The built-in scenes and the user's own: their addresses, their text, and the commands that play them.
 
 mod card;
+mod goal;
 mod link;
 mod stage;
 
@@ -11,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Micros, Subscription};
 pub use card::{CardLine, CardSpace, StageCard};
+pub use goal::{GoalState, GoalStatus};
 pub use stage::{PartSelector, Phrase, PredictionRole, SceneChoice, StageOutline};
 
 /// The URL fragment prefix of a scene.
@@ -123,7 +125,8 @@ impl fmt::Display for SceneAddress {
 }
 
 /// A command for the lecture. Opening a stage discards the user's changes, unless their scene
-/// [is live](SceneOutline::is_live).
+/// [is live](SceneOutline::is_live). In a [story](SceneOutline::is_story), a later stage continues
+/// the run, and an earlier one turns it back to where that stage opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SceneCommand {
     /// Plays a stage from its start.
@@ -136,6 +139,13 @@ pub enum SceneCommand {
     Task(usize),
     /// Like `Task`, but continues where the user left the task, if they had begun it.
     ResumeTask(usize),
+    /// Goes to a stage of a story, and does its goal for the reader.
+    ShowMe(SceneAddress),
+    /// Presses the button with this index in the goal of a story's stage, if that goal is open.
+    Press(SceneAddress, usize),
+    /// Asks for [`Message::Share`](crate::Message::Share) with a link to a story's run, which plays
+    /// from where this stage opened.
+    ReplayLink(SceneAddress),
     /// Asks for [`SceneMessage::Outline`] with the text of the scene with this index, without
     /// opening that scene.
     Outline(usize),
@@ -201,6 +211,8 @@ pub enum SceneMessage {
     },
     /// The state of the open stage has changed.
     Status(SceneStatus),
+    /// A goal of the open scene has opened or changed.
+    Goal(GoalStatus),
 }
 
 /// The state of the open stage.
@@ -208,7 +220,8 @@ pub enum SceneMessage {
 pub struct SceneStatus {
     /// The length of the wait that the clock is skipping.
     pub skipping: Option<Micros>,
-    /// Whether the stage has reached its end.
+    /// Whether the stage has reached its end. In a story, whether the reader can act in the stage
+    /// that they have gone to.
     pub is_finished: bool,
     /// Whether the user has changed the cluster, so that the stage's sentence may be false.
     pub is_improvised: bool,
@@ -251,6 +264,8 @@ pub struct SceneOutline {
     pub error: String,
     /// Whether the user's changes become part of the stage in which they are made.
     pub is_live: bool,
+    /// Whether its stages have goals, so that it's one run whose course the reader decides.
+    pub is_story: bool,
     /// The steps.
     pub steps: Vec<StepOutline>,
 }

@@ -61,7 +61,7 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     if let (Some(task), Some(report)) = (&scene.chapter.task, reports.last()) {
         let solved = task::solve(&scene, task);
-        println!("## Task: {}\n{}", task.text, report.transcript.trim_end());
+        println!("## Task: {}\n{}", task.goal.text, report.transcript.trim_end());
         for handle in &solved.handles {
             println!("  handle {handle}");
         }

@@ -22,6 +22,7 @@ pub mod legacy;
 mod link;
 mod markdown;
 mod names;
+mod old_paths;
 mod outcome;
 mod read;
 pub mod redact;
@@ -62,14 +63,17 @@ pub use link::{
 pub use markdown::yaml::highlight as highlight_yaml;
 pub use markdown::{blocks, guide_blocks};
 pub use names::{Names, generated_names, places};
+pub use old_paths::*;
 pub use outcome::{Checkpoint, HistoryRecorder, Outcome, assumptions, is_high_churn, replay, run};
 pub use read::{Invalid, Problem};
 pub use replayer::{Difference, Replayer, Verification};
 pub use report::{Report, ReportError, Seen};
 pub use scene::{
-    Chapter, Interrupt, Recording, Scene, SceneField, SceneMistake, ScenePlace, SceneSourceMap,
-    SceneStep, SceneTask, SceneTimer, Skip, StepFuture, StepFutures, StepReport, TaskAttempt,
-    Timing, is_query, is_scene, plain_sentence, within_scene_limits, without_change,
+    Chapter, GoalAttempt, GoalButton, Interrupt, Listing, Recording, Reply, ReplyRole, Scene,
+    SceneField, SceneGoal, SceneMistake, ScenePlace, SceneSourceMap, SceneStep, SceneTask,
+    SceneTimer, ScriptValues, Skip, StageOpening, StepFuture, StepFutures, StepReport, Story,
+    StoryEvent, StoryRehearsal, Timing, WrongMove, is_query, is_scene, plain_sentence,
+    within_scene_limits, without_change,
 };
 pub use script::{Script, ScriptError, ScriptOutput};
 pub use session::{

@@ -3,17 +3,20 @@
 //! A scene is a scenario file with a `scene` section. Each of its stages has a timeline and a
 //! duration, so a stage always starts at the same time and in the same state. [`SceneTimer`]
 //! measures the times that the file leaves out. In a live scene, it also [records](Recording) what the
-//! lecturer adds to a stage, and the later stages start from there.
+//! lecturer adds to a stage, and the later stages start from there. A scene whose stages have goals is
+//! a [`Story`], and has no fixed times.
 
 mod chapter;
 mod commands;
 mod excerpt;
 mod fitting_view;
 mod futures;
+mod goal;
 mod limits;
 mod section;
 mod source_map;
 mod stage;
+mod story;
 mod task;
 #[cfg(test)]
 mod tests;
@@ -32,11 +35,13 @@ use crate::{Origin, Share};
 pub use chapter::Chapter;
 pub use commands::is_query;
 pub use futures::{StepFuture, StepFutures, without_change};
+pub use goal::{GoalAttempt, GoalButton, Reply, ReplyRole, SceneGoal, ScriptValues, WrongMove};
 pub use limits::within_scene_limits;
 pub(crate) use section::Section;
 pub use source_map::{SceneField, SceneMistake, ScenePlace, SceneSourceMap};
 pub use stage::plain_sentence;
-pub use task::{SceneTask, TaskAttempt};
+pub use story::{StageOpening, Story, StoryEvent, StoryRehearsal};
+pub use task::SceneTask;
 pub use timing::{Recording, SceneTimer};
 pub use verify::StepReport;
 
@@ -58,6 +63,8 @@ pub struct Scene {
     pub steps: Vec<SceneStep>,
     /// The text and the task for a reader without a lecturer.
     pub chapter: Chapter,
+    /// The placeholders that its goals can use.
+    pub values: ScriptValues,
 }
 
 /// A step without stages, or one stage of a step. Its times are relative to its start.
@@ -86,12 +93,25 @@ pub struct SceneStep {
     pub setup_count: usize,
     /// The two sides, if the step shows two futures. Its first action is the change.
     pub futures: Option<StepFutures>,
-    /// What the sentence claims. Only [`Scene::verify`] evaluates these.
+    /// What the sentence claims. Only [`Scene::verify`] evaluates these, but a story waits for them.
     pub checks: Vec<Check>,
     /// The chapter's text for this stage as it was written, or empty. See [`Scene::passage`].
     pub passage: String,
+    /// The file that the chapter shows whole, after that text.
+    pub listing: Option<Listing>,
+    /// What the reader is asked to do in this stage of a story.
+    pub goal: Option<SceneGoal>,
     /// What the stage plays in place of `timeline` and `interrupts`, if the lecturer has added to it.
     pub recording: Option<Recording>,
+}
+
+/// One of the scenario's files.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Listing {
+    /// Its name.
+    pub name: String,
+    /// Its contents.
+    pub text: String,
 }
 
 /// Which of a step's times are known.
@@ -183,7 +203,7 @@ impl Scene {
         let scenario_text = shorten(&text, &document.value).into();
 
         let (scenario, section) = Scenario::read_document(&text, document, None)?;
-        let Section { outline, steps, mut chapter } =
+        let Section { outline, steps, mut chapter, values } =
             section.ok_or_else(|| invalid(format!("{SECTION:?} is missing")))?;
 
         let title = scenario.title.to_string();
@@ -192,7 +212,7 @@ impl Scene {
         }
         let outline = SceneOutline { title, ..outline };
         let mut scene =
-            Scene { scenario, text: text.into(), scenario_text, outline, steps, chapter };
+            Scene { scenario, text: text.into(), scenario_text, outline, steps, chapter, values };
         scene.update_outline_times();
         Ok(scene)
     }

@@ -3,8 +3,9 @@
 use base::BTreeMap;
 use protocol::output::plain_text;
 use protocol::{
-    Command, FollowCommand, Futures, Message, SceneAddress, SceneCommand, SceneMessage,
-    SceneOutline, StageOutline, Subject, Subscription, TerminalMessage, TimeMessage, View,
+    Command, FollowCommand, Futures, GoalState, GoalStatus, Message, SceneAddress, SceneCommand,
+    SceneMessage, SceneOutline, StageOutline, Subject, Subscription, TerminalMessage, TimeMessage,
+    View,
 };
 
 use super::{LastCommand, SceneStills, Still};
@@ -41,6 +42,10 @@ pub struct Viewer<'a> {
     /// The fault that has followed that command.
     fault: Option<LastCommand>,
     is_finished: bool,
+    /// Whether a stage has opened since the last subscription.
+    has_new_stage: bool,
+    /// The latest status of the open stage's goal.
+    goal: Option<GoalStatus>,
 }
 
 impl<'a> Viewer<'a> {
@@ -56,6 +61,8 @@ impl<'a> Viewer<'a> {
             command: None,
             fault: None,
             is_finished: false,
+            has_new_stage: false,
+            goal: None,
         }
     }
 
@@ -72,6 +79,7 @@ impl<'a> Viewer<'a> {
             for (stage, stage_outline) in step_outline.stages.iter().enumerate() {
                 let command = SceneCommand::Play(SceneAddress { scene, step, stage });
                 stills.stages.push(self.watch(command, Some(stage_outline))?);
+                stills.goals.push(self.show_goal(stage_outline, &mut |_| {})?);
             }
         }
 
@@ -98,14 +106,13 @@ impl<'a> Viewer<'a> {
         on_frame: &mut dyn FnMut(Still),
     ) -> Result<Still, String> {
         self.send(Command::Scene(command))?;
-        let mut shown = self.show.clone().unwrap_or(Subscription::new(View::Cluster, None));
-        let view = shown.view;
-        if !view.is_inside() {
-            shown.subject = Subject::object(shown.focus.clone());
-        }
-        self.send(Command::Subscribe(vec![shown]))?;
+        let mut view = self.subscribe()?;
 
         for _ in 0..STAGE_MS_MAX / self.frame_ms {
+            // A story opens a stage only after the goals before it.
+            if self.has_new_stage {
+                view = self.subscribe()?;
+            }
             if self.is_finished {
                 for _ in 0..FINAL_MS / self.frame_ms {
                     self.tick()?;
@@ -116,6 +123,39 @@ impl<'a> Viewer<'a> {
             on_frame(self.still(view, stage));
         }
         Err("a stage of the scene doesn't end".into())
+    }
+
+    /// Has the open goal of a story done, and passes each frame on the way to `on_frame`. Returns the
+    /// goal's final status, or `None` if no goal was open.
+    pub fn show_goal(
+        &mut self,
+        stage: &StageOutline,
+        on_frame: &mut dyn FnMut(Still),
+    ) -> Result<Option<GoalStatus>, String> {
+        let Some(address) = self.goal.as_ref().and_then(|goal| goal.stage) else { return Ok(None) };
+        let view = self.show.as_ref().map_or(View::Cluster, |show| show.view);
+        self.send(Command::Scene(SceneCommand::ShowMe(address)))?;
+
+        for _ in 0..STAGE_MS_MAX / self.frame_ms {
+            self.tick()?;
+            on_frame(self.still(view, Some(stage)));
+            if let Some(status) = self.goal.take_if(|goal| goal.state != GoalState::Open) {
+                return Ok(Some(status));
+            }
+        }
+        Err("a goal of the scene doesn't end".into())
+    }
+
+    /// Asks for the frames of the open stage's diagram, and returns that diagram.
+    fn subscribe(&mut self) -> Result<View, String> {
+        self.has_new_stage = false;
+        let mut shown = self.show.clone().unwrap_or(Subscription::new(View::Cluster, None));
+        let view = shown.view;
+        if !view.is_inside() {
+            shown.subject = Subject::object(shown.focus.clone());
+        }
+        self.send(Command::Subscribe(vec![shown]))?;
+        Ok(view)
     }
 
     /// Sends a command. Fails if the simulator refuses it.
@@ -173,12 +213,15 @@ impl<'a> Viewer<'a> {
                 self.show = show;
                 self.is_finished = false;
                 self.futures = None;
+                self.goal = None;
                 self.clear_terminal();
             }
             Message::Scene(SceneMessage::Continued { show, .. }) => {
                 self.show = show;
                 self.is_finished = false;
+                self.has_new_stage = true;
             }
+            Message::Scene(SceneMessage::Goal(status)) => self.goal = Some(status),
             Message::Scene(SceneMessage::Status(status)) => self.is_finished = status.is_finished,
             Message::Scene(SceneMessage::Ran { id, line }) => {
                 self.command = Some((id, LastCommand { line, ..LastCommand::default() }));

@@ -2,7 +2,8 @@
 //!
 //! The clock stops at the end of each stage, and the next stage continues the same run. After a jump
 //! or an improvisation, a new run replays the earlier commands. So a stage starts in the same state
-//! however it's reached. In a [live] scene, those commands include the improvised ones.
+//! however it's reached. In a [live] scene, those commands include the improvised ones. A [story]
+//! is one run, whose clock keeps going.
 
 #[cfg(test)]
 mod file_tests;
@@ -12,6 +13,7 @@ mod live;
 mod player;
 mod preload;
 pub(crate) mod recording;
+mod story;
 mod task;
 #[cfg(test)]
 mod tests;
@@ -55,6 +57,8 @@ pub(crate) enum SceneChange {
     None,
     /// The current run plays another stage, at this speed. Without one, it skips to the end of its stage.
     Continued(Option<Speed>),
+    /// A story has something to do, so its clock has to run.
+    Resumed,
     NewRun(Box<SceneRun>),
     /// The command has to be handled again, once the live cluster has skipped to this time.
     After(Instant),
@@ -63,6 +67,9 @@ pub(crate) enum SceneChange {
 impl SceneRun {
     /// Creates a run that opens at the start of a stage, whose times must be known.
     fn new(scene: &Scene, address: SceneAddress) -> Result<SceneRun, StartError> {
+        if scene.outline.is_story {
+            return SceneRun::of_story(scene, address);
+        }
         let (address, index) = scene.locate(address);
 
         let mut run = Run::of(&scene.scenario, Origin::File(scene.scenario_text.clone()))?;
@@ -103,8 +110,11 @@ impl Lecture {
         is_at_present: bool,
         out: &mut Outbox,
     ) -> Result<SceneChange, StartError> {
-        if let Some((run, player)) = &open {
+        if let Some((run, player)) = &mut open {
             self.remember_task(run, player);
+            if let Some(change) = self.handle_story(command, run, player, out) {
+                return change;
+            }
         }
         if let (Some((run, player)), Some(_)) = (&mut open, command.address())
             && self.has_changes_to_keep(run, player)
@@ -121,6 +131,8 @@ impl Lecture {
             SceneCommand::File(scene) => {
                 self.send_file(scene, open.as_ref().map(|(_, player)| player.address), out);
             }
+            // Only a story has these.
+            SceneCommand::ShowMe(_) | SceneCommand::Press(..) | SceneCommand::ReplayLink(_) => {}
             SceneCommand::Preload => self.is_preload_wanted = true,
             SceneCommand::Task(scene) | SceneCommand::ResumeTask(scene) => {
                 if matches!(command, SceneCommand::Task(_)) {

@@ -64,6 +64,14 @@ impl Host {
         let is_at_present = self.state.timeline.is_at_present();
         match self.lecture.handle(command, open, is_at_present, &mut self.out) {
             Ok(SceneChange::None) => {}
+            Ok(SceneChange::Resumed) => {
+                self.with_timeline(wall, |timeline| {
+                    timeline.return_to_present();
+                    timeline.play(true);
+                });
+                self.perform_cues(wall);
+                self.send_scene_status();
+            }
             Ok(SceneChange::NewRun(next)) => self.replace_run((*next).into(), None, wall),
             Ok(SceneChange::After(end)) => {
                 self.with_timeline(wall, |timeline| timeline.return_to_present());
@@ -104,7 +112,7 @@ impl Host {
     /// Performs the scene's cues that the clock has reached.
     pub(super) fn perform_cues(&mut self, wall: f64) {
         while let (Some(run), Some(player)) = (&mut self.run, &mut self.state.scene)
-            && let Some(cue) = player.take_due_cue(run)
+            && let Some(cue) = player.take_due_cue(run, &mut self.out)
         {
             match cue {
                 Cue::Perform(action) => {
@@ -121,6 +129,11 @@ impl Host {
                     let speed = player.set_skipping(length);
                     self.with_timeline(wall, |timeline| timeline.set_speed(speed));
                 }
+                Cue::ShowStage => {
+                    self.view.show_stage(run);
+                    run.release_decision();
+                }
+                Cue::Speed(speed) => self.with_timeline(wall, |timeline| timeline.set_speed(speed)),
                 Cue::Finish => {
                     if player.finish(run) {
                         self.with_timeline(wall, |timeline| timeline.pause_until_input());

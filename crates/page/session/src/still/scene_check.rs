@@ -159,7 +159,7 @@ fn watch(
     // A sentence may name what its command deletes, so earlier pictures count too.
     let mut samples = Vec::new();
     let mut frame_count = 0_u32;
-    let still = viewer.watch_frames(SceneCommand::Play(address), Some(stage), &mut |frame| {
+    let mut sample = |frame: Still| {
         if subject(&frame.board).is_none_or(|item| item.model != Model::Absent) {
             subjects.drawn.extend(frame.board.focus.clone());
         }
@@ -167,7 +167,9 @@ fn watch(
             samples.push(missing_parts(&frame));
         }
         frame_count += 1;
-    })?;
+    };
+    let still = viewer.watch_frames(SceneCommand::Play(address), Some(stage), &mut sample)?;
+    viewer.show_goal(stage, &mut sample)?;
 
     match subject(&still.board) {
         Some(item) if item.model == Model::Absent => {

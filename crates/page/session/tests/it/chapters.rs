@@ -1,7 +1,7 @@
 //! Checks that each built-in scene makes a complete chapter, whose task its handles can solve.
 
 use protocol::{LECTURES, SCENES};
-use scenario::{Scene, catalog};
+use scenario::{ReplyRole, Scene, catalog};
 
 use crate::task::solve;
 
@@ -27,12 +27,17 @@ fn errors(scene: &Scene) -> Vec<String> {
     for choice in scene.outline.choices.iter().filter(|choice| choice.why.is_empty()) {
         errors.push(format!("the choice {:?} has no why", choice.text));
     }
-    for (key, text) in
-        [("summary", &chapter.summary), ("hint", &task.hint), ("success", &task.success)]
-    {
+    for (key, text) in [("summary", &chapter.summary), ("hint", &task.hint)] {
         if text.is_empty() {
             errors.push(format!("there is no {key}"));
         }
+    }
+    if !task.goal.replies.iter().any(|reply| reply.role == ReplyRole::Success) {
+        errors.push("there is no success text".into());
+    }
+    if task.goal.wrong.iter().all(|wrong| task.goal.replies[wrong.reply].role == ReplyRole::Success)
+    {
+        errors.push("there is no wrong move that fails".into());
     }
     errors
 }

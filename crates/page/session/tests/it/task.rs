@@ -30,7 +30,7 @@ pub fn solve(scene: &Scene, task: &SceneTask) -> Solved {
 
     let mut solved = Solved { picture, handles: Vec::new(), errors: Vec::new() };
     solved.list_handles(&page);
-    for (index, action) in task.solution.iter().enumerate() {
+    for (index, action) in task.goal.solution.iter().enumerate() {
         if index > 0 {
             page.pass(SceneTask::ACTION_INTERVAL.as_micros().unsigned_abs() / 1_000);
             solved.list_handles(&page);

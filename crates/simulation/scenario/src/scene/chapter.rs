@@ -2,16 +2,13 @@
 
 use protocol::{SCENE, SceneAddress, SceneOutline};
 
-use super::{Scene, SceneTask, section, stage};
-use crate::file;
+use super::{Scene, SceneTask, goal, stage};
 use crate::read::Fields;
 
 /// The longest title, and the longest name of a lesson.
 const TITLE_CHARS_MAX: usize = 200;
 /// The longest text that may have several paragraphs.
 const PROSE_CHARS_MAX: usize = 8_000;
-/// The most checks of a task, which are evaluated every second.
-const CHECKS_MAX: usize = 20;
 
 /// What a guide says around a scene's stages. A text that the file leaves out is empty.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,12 +29,17 @@ pub struct Chapter {
 
 impl Scene {
     /// Returns the passage of the stage with this index in [`Scene::steps`], as standard Markdown.
+    pub fn passage(&self, index: usize) -> String {
+        self.steps.get(index).map(|step| self.markdown(index, &step.passage)).unwrap_or_default()
+    }
+
+    /// Returns a text of the stage with this index in [`Scene::steps`], as standard Markdown.
     ///
     /// A part that the stage's sentence names too becomes `[words](#part-N)`, where `N` is the
     /// number of its color. Any other part becomes plain words.
-    pub fn passage(&self, index: usize) -> String {
+    pub fn markdown(&self, index: usize, text: &str) -> String {
         let Some((_, outline)) = self.stages(0).nth(index) else { return String::new() };
-        let mut rest = self.steps[index].passage.as_str();
+        let mut rest = text;
         let mut markdown = String::new();
 
         while let Some((before, after)) = rest.split_once("](") {
@@ -90,7 +92,7 @@ pub(super) fn read_prose(fields: &Fields<'_>, key: &'static str) -> String {
     read_text(fields, key, PROSE_CHARS_MAX)
 }
 
-fn read_text(fields: &Fields<'_>, key: &'static str, chars_max: usize) -> String {
+pub(super) fn read_text(fields: &Fields<'_>, key: &'static str, chars_max: usize) -> String {
     let text = fields.text(key).unwrap_or_default();
     if text.trim().chars().count() > chars_max {
         fields.report_error(key, format!("{key:?} can have at most {chars_max} characters"));
@@ -100,29 +102,20 @@ fn read_text(fields: &Fields<'_>, key: &'static str, chars_max: usize) -> String
 }
 
 fn read_task(fields: Fields<'_>, scene: &SceneOutline) -> SceneTask {
-    let task = SceneTask {
-        text: read_prose(&fields, "text"),
-        hint: read_prose(&fields, "hint"),
-        success: read_prose(&fields, "success"),
-        stage: read_start(&fields, scene),
-        checks: fields.objects("checks").into_iter().filter_map(file::check).collect(),
-        solution: section::read_run(&fields, "solution"),
-    };
+    if scene.is_story {
+        fields.report_error("", "a scene whose stages have goals can't have a \"task\"");
+    }
+    if fields.has("buttons") {
+        let message = "a task has no \"buttons\"; put a command in a code block of its \"text\"";
+        fields.report_error("buttons", message);
+    }
 
-    if !fields.has("text") {
-        fields.report_error("", "\"text\" is missing: write what the reader should do");
-    }
-    let check_count = fields.any("checks").map_or(0, |checks| checks.items().len());
-    if !(1..=CHECKS_MAX).contains(&check_count) {
-        fields.report_error("checks", format!("a task needs 1 to {CHECKS_MAX} \"checks\""));
-    }
-    if task.solution.len() > Scene::ACTIONS_MAX {
-        let most = Scene::ACTIONS_MAX;
-        fields.report_error("solution", format!("a solution can have at most {most} actions"));
-    }
-    if let Some(action) = task.solution.iter().find(|action| action.command().is_none()) {
-        fields.report_error("solution", format!("the cluster has no action {:?}", action.words()));
-    }
+    let task = SceneTask {
+        goal: goal::read(&fields),
+        hint: read_prose(&fields, "hint"),
+        stage: read_start(&fields, scene),
+    };
+    goal::require_checks(&fields, "a task");
     fields.finish();
     task
 }

@@ -5,7 +5,10 @@ use base::Duration;
 use base::shell_lines::joined_lines;
 use protocol::{Phrase, SceneOutline, StageCard, StageOutline, StepOutline};
 
-use super::{Chapter, Scene, SceneStep, Skip, Timing, chapter, commands, futures, stage};
+use super::{
+    Chapter, Listing, Scene, SceneGoal, SceneStep, ScriptValues, Skip, Timing, chapter, commands,
+    futures, goal, stage,
+};
 use crate::Share;
 use crate::file::{self, Event, TimelineEvent, ViewSpec};
 use crate::read::Fields;
@@ -15,6 +18,7 @@ pub(crate) struct Section {
     pub(super) outline: SceneOutline,
     pub(super) steps: Vec<SceneStep>,
     pub(super) chapter: Chapter,
+    pub(super) values: ScriptValues,
 }
 
 /// What a step gives to each of its stages.
@@ -37,15 +41,21 @@ impl Section {
             answer: text("answer"),
             choices: stage::read_choices(&fields),
             is_live: fields.flag("live"),
+            is_story: written_stages(fields.file()).any(|stage| stage.get("goal").is_some()),
             docs: fields
                 .typed("docs", "an address that starts with https:// or http://", web_address)
                 .unwrap_or_default(),
             ..SceneOutline::default()
         };
-        let mut section = Section { outline, steps: Vec::new(), chapter: Chapter::default() };
+        if outline.is_story && outline.is_live {
+            fields.report_error("live", "a scene whose stages have goals can't be \"live\"");
+        }
+        let values = goal::read_values(&fields);
+        let mut section =
+            Section { outline, steps: Vec::new(), chapter: Chapter::default(), values };
 
         let steps = fields.objects("steps");
-        let count = count_stages(fields.file());
+        let count = written_stages(fields.file()).count();
         if steps.is_empty() {
             fields.report_error("steps", "a scene needs at least one step");
         } else if count > Scene::STAGES_MAX {
@@ -106,6 +116,17 @@ impl Section {
             fields.report_error(key, format!("a live scene can't have {key:?}"));
         }
 
+        if self.outline.is_story {
+            for key in
+                ["follow", "futures", "pause", "skip"].into_iter().filter(|it| fields.has(it))
+            {
+                fields.report_error(
+                    key,
+                    format!("a scene whose stages have goals can't have {key:?}"),
+                );
+            }
+        }
+
         // The room gets the diagram's summary, so the command only names the stage in the notes.
         let shows_summary = self.outline.is_live && !fields.has("text");
         let mut inherited = defaults.outline.clone();
@@ -125,6 +146,7 @@ impl Section {
 
         let has_room = outline.card.is_none() && step.futures.is_none();
         if has_room
+            && !self.outline.is_story
             && fields.has("run")
             && !fields.has("output")
             && let Some(Event { what: TimelineEvent::Run(line), .. }) = step.timeline.last()
@@ -149,13 +171,13 @@ fn setup_commands(step: &SceneStep) -> Vec<String> {
     setup.collect()
 }
 
-/// Counts a file's stages without reading them.
-fn count_stages(root: &Json) -> usize {
+/// Returns a file's stages without reading them. A step without `stages` is its own stage.
+fn written_stages(root: &Json) -> impl Iterator<Item = &Json> {
     let steps = root.at(&[super::SECTION, "steps"]).map(Json::items).unwrap_or_default();
-    steps
-        .iter()
-        .map(|step| step.get("stages").map_or(1, |stages| stages.items().len().max(1)))
-        .sum()
+    steps.iter().flat_map(|step| match step.get("stages").map(Json::items) {
+        Some(stages) if !stages.is_empty() => stages,
+        _ => std::slice::from_ref(step),
+    })
 }
 
 /// Accepts only addresses that are safe as the target of a link.
@@ -197,11 +219,40 @@ fn read_actions(fields: &Fields<'_>, defaults: &StepDefaults) -> SceneStep {
         futures: fields.object("futures").and_then(futures::read),
         checks: fields.objects("checks").into_iter().filter_map(file::check).collect(),
         passage: chapter::read_prose(fields, "passage"),
+        listing: read_listing(fields),
+        goal: fields.object("goal").map(|goal| read_goal(goal, duration.is_some())),
         recording: None,
     };
     check_actions(fields, &step);
     check_times(fields, &step, duration);
     step
+}
+
+fn read_goal(fields: Fields<'_>, has_duration: bool) -> SceneGoal {
+    let goal = goal::read(&fields);
+    if fields.has("failed") {
+        let message =
+            "only a task can have \"failed\"; give a hint, and let the solution repair it";
+        fields.report_error("failed", message);
+    }
+
+    // A goal with a duration ends by itself.
+    if !has_duration {
+        goal::require_checks(&fields, "a goal");
+        if goal.solution.is_empty() {
+            fields.report_error("", "\"solution\" is missing: write what \"Show me\" does");
+        }
+    }
+    fields.finish();
+    goal
+}
+
+fn read_listing(fields: &Fields<'_>) -> Option<Listing> {
+    let files = fields.file().get("files");
+    fields.typed("listing", "the name of one of the \"files\"", |name| {
+        let name = name.as_str()?;
+        Some(Listing { name: name.into(), text: files?.get(name)?.as_str()?.into() })
+    })
 }
 
 /// Reads a command, or a list of actions.

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use manifest::{FieldIndex, Position};
 
-use super::{SECTION, Scene};
+use super::{ReplyRole, SECTION, Scene, SceneGoal};
 
 /// Something that is wrong with a scene, and that only playing it reveals.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,6 +38,12 @@ pub enum SceneField {
     Action(usize),
     /// The check with this index.
     Check(usize),
+    /// The check with this index in a stage's goal.
+    GoalCheck(usize),
+    /// The reply with this index in [`SceneGoal::replies`](super::SceneGoal::replies).
+    Reply(usize),
+    /// The entry with this index in the goal's `wrong`.
+    WrongMove(usize),
     /// One of two futures, or its own check with this index.
     Future {
         /// Whether it's the side with the change.
@@ -79,11 +85,11 @@ impl SceneSourceMap<'_> {
             ScenePlace::Setup => ["manifests", "cluster", SECTION].map(String::from).into(),
             ScenePlace::Stage(index, field) => {
                 let (step, stage) = self.paths_of(index);
-                let mut paths = field.paths_in(&stage);
+                let mut paths = field.paths_in(&stage, self.scene.steps[index].goal.as_ref());
                 match field {
-                    SceneField::Text => paths.extend(field.paths_in(&step)),
+                    SceneField::Text => paths.extend(field.paths_in(&step, None)),
                     SceneField::Focus => {
-                        paths.extend(field.paths_in(&step));
+                        paths.extend(field.paths_in(&step, None));
                         paths.push("view.focus".into());
                     }
                     _ => {}
@@ -93,7 +99,8 @@ impl SceneSourceMap<'_> {
             }
             ScenePlace::Task(field) => {
                 let task = format!("{SECTION}.chapter.task");
-                let mut paths = field.paths_in(&task);
+                let goal = self.scene.chapter.task.as_ref().map(|task| &task.goal);
+                let mut paths = field.paths_in(&task, goal);
                 paths.push(task);
                 paths
             }
@@ -144,8 +151,9 @@ impl SceneSourceMap<'_> {
 }
 
 impl SceneField {
-    /// Returns the paths that the field can have in the stage or task at the path `owner`.
-    fn paths_in(self, owner: &str) -> Vec<String> {
+    /// Returns the paths that the field can have in the stage or task at the path `owner`, which has
+    /// this `goal`.
+    fn paths_in(self, owner: &str, goal: Option<&SceneGoal>) -> Vec<String> {
         let paths = match self {
             SceneField::Whole => Vec::new(),
             SceneField::Action(index) => {
@@ -154,6 +162,14 @@ impl SceneField {
                 ["run", "timeline", "solution"].into_iter().flat_map(spellings).collect()
             }
             SceneField::Check(index) => vec![format!("checks[{index}]")],
+            SceneField::GoalCheck(index) => vec![format!("goal.checks[{index}]"), "goal".into()],
+            SceneField::Reply(index) => {
+                let path = goal.map(|goal| reply_path(goal, index)).unwrap_or_default();
+                vec![format!("goal.{path}"), path]
+            }
+            SceneField::WrongMove(index) => {
+                vec![format!("goal.wrong[{index}]"), format!("wrong[{index}]")]
+            }
             SceneField::Future { is_changed, check } => {
                 let side = if is_changed { "futures.changed" } else { "futures.unchanged" };
                 vec![check.map_or(side.into(), |index| format!("{side}.checks[{index}]"))]
@@ -165,4 +181,16 @@ impl SceneField {
         };
         paths.iter().map(|path| format!("{owner}.{path}")).collect()
     }
+}
+
+/// Returns the path of a reply within its goal.
+fn reply_path(goal: &SceneGoal, index: usize) -> String {
+    let role = goal.replies[index].role;
+    let key = match role {
+        ReplyRole::Hint => "hints",
+        ReplyRole::Failure => "failed",
+        ReplyRole::Success => "success",
+    };
+    let position = goal.replies[..index].iter().filter(|reply| reply.role == role).count();
+    format!("{key}[{position}]")
 }

@@ -1,25 +1,18 @@
-//! A chapter's task, and the evaluation of its checks while the reader works on it.
+//! A chapter's task: one goal, on the cluster that a stage leaves behind.
 
 use base::{Duration, Instant};
 
-use crate::check::{Check, Progress};
-use crate::{CheckContext, TimelineEvent};
+use super::SceneGoal;
 
-/// What the reader of a chapter is asked to do. Its texts are Markdown.
+/// What the reader of a chapter is asked to do at its end.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SceneTask {
-    /// The goal.
-    pub text: String,
-    /// Help that the reader can ask for. May be empty.
+    /// What to do, and the replies.
+    pub goal: SceneGoal,
+    /// Help that the reader can ask for, as Markdown. May be empty.
     pub hint: String,
-    /// What happened and why, for when the task has passed. May be empty.
-    pub success: String,
     /// The index in [`Scene::steps`](super::Scene::steps) of the stage at whose end it starts.
     pub stage: usize,
-    /// The checks, which must all pass at the same time.
-    pub checks: Vec<Check>,
-    /// The actions that solve it, in order.
-    pub solution: Vec<TimelineEvent>,
 }
 
 impl SceneTask {
@@ -34,49 +27,5 @@ impl SceneTask {
     /// `$original` compares that time with an object's `creationTimestamp`.
     pub fn start_after(end: Instant) -> Instant {
         end + Duration::micros((-end.since(Instant::START).as_micros()).rem_euclid(1_000_000))
-    }
-
-    /// Begins an attempt at the time `start`.
-    pub fn attempt(&self, start: Instant) -> TaskAttempt {
-        let checks = self.checks.iter().map(|check| (check.clone(), Progress::default()));
-        TaskAttempt { checks: checks.collect(), start, next_evaluation: start, has_passed: false }
-    }
-}
-
-/// The state of a task's checks over time.
-#[derive(Clone, Debug)]
-pub struct TaskAttempt {
-    checks: Vec<(Check, Progress)>,
-    start: Instant,
-    next_evaluation: Instant,
-    has_passed: bool,
-}
-
-impl TaskAttempt {
-    /// Evaluates the checks if that is due, and returns whether they have ever passed together.
-    pub fn evaluate(&mut self, world: &CheckContext<'_>) -> bool {
-        let now = world.cluster.now();
-        if self.has_passed || now < self.next_evaluation {
-            return self.has_passed;
-        }
-        self.next_evaluation = now + SceneTask::CHECK_INTERVAL;
-
-        // A check may copy the cluster, so after a failure only hold times are kept up to date.
-        let mut passes = true;
-        for (check, progress) in &mut self.checks {
-            if passes || check.hold > Duration::ZERO {
-                progress.look(check, world, self.start);
-                passes &= progress.done;
-            }
-        }
-        self.has_passed = passes;
-        passes
-    }
-
-    /// Returns the index and a description of the first check that failed in the latest evaluation.
-    pub(super) fn failure(&self) -> Option<(usize, String)> {
-        let index = self.checks.iter().position(|(_, progress)| !progress.done)?;
-        let (check, progress) = &self.checks[index];
-        Some((index, format!("{}: {}", check.describe(), progress.why)))
     }
 }

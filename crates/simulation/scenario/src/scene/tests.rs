@@ -199,6 +199,18 @@ fn a_passage_takes_its_colors_from_the_sentence() {
 }
 
 #[test]
+fn a_task_names_a_destructive_solution_instead_of_passing() {
+    let failed = "failed: [{when: {history: {event: Added, kind: Secret}}, text: Too much.}]";
+    let verify = |wrong: &str| {
+        let wrong = format!("wrong: [{{run: [{wrong}kubectl create cm a], reply: Too}}]");
+        let fields = format!("from: '1/1', solution: kubectl create cm a, {failed}, {wrong}");
+        problems(&Scene::parse(&file_with_task(&fields)).unwrap())
+    };
+    assert_eq!(verify("kubectl create secret generic s, "), "");
+    assert_eq!(verify(""), "the checks pass after this wrong move");
+}
+
+#[test]
 fn an_object_from_the_first_second_of_a_task_is_not_original() {
     let check = "{expect: {kind: ConfigMap, metadata: {name: a, $original: false}}}";
     let task = format!("text: T, checks: [{check}], solution: kubectl create cm a");

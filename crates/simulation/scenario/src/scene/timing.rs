@@ -46,6 +46,7 @@ pub struct SceneTimer {
     pub(super) budget: Budget,
     /// Why the next stage can't be measured.
     error: Option<String>,
+    has_tried_setup: bool,
 }
 
 /// What it takes to measure or record a stage again.
@@ -69,6 +70,9 @@ impl SceneTimer {
     /// Fixes the times of [`Scene::steps`] up to and including `index`. Fails if the manifests are
     /// rejected, or the scene exceeds a limit.
     pub fn measure(&mut self, scene: &mut Scene, index: usize) -> Result<(), String> {
+        if scene.outline.is_story {
+            return self.try_setup(scene);
+        }
         while self.measured.len() <= index {
             if let Some(error) = &self.error {
                 return Err(error.clone());
@@ -76,6 +80,14 @@ impl SceneTimer {
             self.error = self.play_next(scene).err();
         }
         Ok(())
+    }
+
+    /// Plays what comes before a story's first stage. The rest depends on its reader.
+    fn try_setup(&mut self, scene: &Scene) -> Result<(), String> {
+        if !std::mem::replace(&mut self.has_tried_setup, true) {
+            self.error = self.budget.spend(scene, Part::Setup, || Trial::before(scene, 0)).err();
+        }
+        self.error.clone().map_or(Ok(()), Err)
     }
 
     fn play_next(&mut self, scene: &mut Scene) -> Result<(), String> {

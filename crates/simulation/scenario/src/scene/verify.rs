@@ -1,12 +1,16 @@
 //! Plays a scene without a page, and evaluates what each step claims.
 
+mod story;
+mod task;
+
 use base::{BTreeMap, Duration, Instant};
 use cluster::{Cluster, Command, Entry};
+use protocol::{GoalState, GoalStatus};
 
 use super::limits::{Budget, Part};
 use super::{
-    Scene, SceneField, SceneMistake, ScenePlace, SceneTask, StepFutures, TaskAttempt, Timing,
-    without_change,
+    ReplyRole, Scene, SceneField, SceneGoal, SceneMistake, ScenePlace, StepFutures, Timing,
+    WrongMove, without_change,
 };
 use crate::check::Check;
 use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, format_span};
@@ -15,10 +19,7 @@ use crate::{CheckContext, HistoryRecorder, TimelineEvent, Verdict, assumptions, 
 /// let the clock run on.
 const TALKING_TIMES: [Duration; 3] = [Duration::secs(10), Duration::secs(60), Duration::secs(180)];
 
-/// How long a task must stay unsolved while the reader does nothing.
-const IDLE_TIME: Duration = Duration::secs(600);
-
-const FAILS_ADVICE: &str = "set \"fails: true\" if that is intended";
+pub(super) const FAILS_ADVICE: &str = "set \"fails: true\" if that is intended";
 
 /// The result of playing one step, or the task.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -69,6 +70,9 @@ impl Scene {
 
     /// Like [`Scene::verify`], and says which part of the file each problem is about.
     pub fn verify_with_places(&self) -> Result<Vec<StepReport<SceneMistake>>, SceneMistake> {
+        if self.outline.is_story {
+            return story::verify(self);
+        }
         if self.steps.iter().any(|step| step.timing != Timing::Fixed) {
             return self.timed().map_err(mistake_at(ScenePlace::Scene))?.verify_with_places();
         }
@@ -84,7 +88,7 @@ impl Scene {
             reports.push(report.map_err(mistake_at(ScenePlace::Stage(step, SceneField::Whole)))?);
 
             if let Some(task) = self.chapter.task.as_ref().filter(|task| task.stage == step) {
-                let verify = || Ok(verify_task(task, player.clone()));
+                let verify = || Ok(task::verify(self, task, player.clone()));
                 let report = budget.spend(self, Part::Task, verify);
                 task_report =
                     Some(report.map_err(mistake_at(ScenePlace::Task(SceneField::Whole)))?);
@@ -254,7 +258,7 @@ impl Scene {
 }
 
 /// Returns the line that says why the last command of a transcript has failed.
-fn error_line(transcript: &str) -> String {
+pub(super) fn error_line(transcript: &str) -> String {
     let output = transcript.rsplit("\n$ ").next().unwrap_or_default();
     let output = protocol::output::plain_text(output);
 
@@ -268,16 +272,24 @@ fn mistake_at(place: ScenePlace) -> impl Fn(String) -> SceneMistake {
     move |message| SceneMistake { place, message }
 }
 
-/// Checks that a task passes with its solution, and not without it.
-fn verify_task(task: &SceneTask, mut start: Player) -> Report {
-    start.run_until(SceneTask::start_after(start.cluster.now()));
-
-    let mut report = start.clone().solve(task);
-    if let Some(age) = start.time_to_pass_unaided(task) {
-        let message = format!("the checks pass after {} without any action", format_span(age));
-        report.add(ScenePlace::Task(SceneField::Check(0)), message);
+/// Describes how a goal has mistreated a wrong move, if it has. `status` is its state afterward.
+fn wrong_move_mistake(
+    goal: &SceneGoal,
+    wrong: &WrongMove,
+    is_answered: bool,
+    status: &GoalStatus,
+) -> Option<String> {
+    let may_pass = goal.replies[wrong.reply].role == ReplyRole::Success;
+    if status.state == GoalState::Passed && !may_pass {
+        return Some("the checks pass after this wrong move".into());
     }
-    report
+    if is_answered {
+        return None;
+    }
+    Some(match status.reply {
+        Some(other) => format!("this wrong move gets the reply {:?}", goal.replies[other].text),
+        None => "this wrong move gets no reply".into(),
+    })
 }
 
 impl Player {
@@ -288,75 +300,6 @@ impl Player {
             Some(place @ ScenePlace::Stage(stage, _)) if *stage == index => *place,
             _ => ScenePlace::Stage(index, SceneField::Whole),
         }
-    }
-
-    fn solve(mut self, task: &SceneTask) -> Report {
-        let mut report = Report::default();
-        if task.solution.is_empty() {
-            let message = "add a \"solution\", to show that the task can be solved";
-            report.add(ScenePlace::Task(SceneField::Whole), message);
-            return report;
-        }
-
-        let mut attempt = task.attempt(self.cluster.now());
-        for (index, action) in task.solution.iter().enumerate() {
-            let Some(command) = action.command() else { continue };
-            report.transcript.push_str(&format!("$ {}\n", action.words()));
-            self.cluster.command(command);
-
-            let is_last = index + 1 == task.solution.len();
-            let wait = if is_last { SceneTask::WAIT_MAX } else { SceneTask::ACTION_INTERVAL };
-            let start = self.cluster.now();
-            let mut has_passed = false;
-            while !has_passed && self.cluster.now() < start + wait {
-                let next = self.cluster.now() + SceneTask::CHECK_INTERVAL;
-                has_passed = self.passes_at(next, &mut attempt);
-            }
-            for output in self.cluster.take_printed() {
-                report.transcript.push_str(&output.text);
-            }
-
-            if has_passed {
-                let age = format_span(self.cluster.now().since(start));
-                report.transcript.push_str(&format!("# The checks pass {age} later.\n"));
-                if !is_last {
-                    let message = "the checks pass before the solution's last action";
-                    report.add(ScenePlace::Task(SceneField::Action(index + 1)), message);
-                }
-                break;
-            }
-        }
-
-        if let Some((index, why)) = attempt.failure() {
-            let message = format!("a check fails after the solution: {why}");
-            report.add(ScenePlace::Task(SceneField::Check(index)), message);
-        }
-        StepReport {
-            guesses: assumptions(&self.cluster),
-            trace: self.cluster.trace_hash(),
-            ..report
-        }
-    }
-
-    /// Returns the time after which a task passes by itself, if it does.
-    fn time_to_pass_unaided(mut self, task: &SceneTask) -> Option<Duration> {
-        let start = self.cluster.now();
-        let mut attempt = task.attempt(start);
-        let mut age = Duration::ZERO;
-        while !self.passes_at(start + age, &mut attempt) {
-            if age == IDLE_TIME {
-                return None;
-            }
-            // The cluster settles, so the intervals grow.
-            let interval = Duration::secs(1 + age.as_micros() / 4_000_000);
-            age = (age + interval).min(IDLE_TIME);
-        }
-        Some(age)
-    }
-
-    fn passes_at(&mut self, time: Instant, attempt: &mut TaskAttempt) -> bool {
-        self.run_until(time);
-        attempt.evaluate(&CheckContext { cluster: &self.cluster, history: &self.recorder.history })
     }
 
     fn run_until(&mut self, time: Instant) {

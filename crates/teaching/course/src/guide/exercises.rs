@@ -3,7 +3,7 @@
 use base::xml::escape;
 use i18n::t;
 use protocol::{SceneChoice, SceneOutline, TextNode, UserAction};
-use scenario::{Scene, SceneTask};
+use scenario::{ReplyRole, Scene, SceneTask};
 
 use super::html::{blocks, code_block, html, sentence};
 
@@ -51,7 +51,7 @@ pub(super) fn task(task: &SceneTask) -> String {
         unsolved = t!("course-guide-unsolved"),
         solved_earlier = t!("course-guide-solved-earlier"),
         solved = t!("course-guide-solved"),
-        success = blocks(&task.success),
+        success = blocks(success(task)),
         hint = folded(t!("course-guide-hint"), &blocks(&task.hint)),
         solution = folded(t!("course-guide-solution"), &solution(task)),
         reset = t!("course-guide-reset"),
@@ -64,7 +64,7 @@ fn goal(task: &SceneTask) -> String {
         TextNode::CodeBlock(code) if code.starts_with("kubectl ") => runnable(&code),
         other => html(&[other]),
     };
-    scenario::guide_blocks(&task.text).into_iter().map(render).collect()
+    scenario::guide_blocks(&task.goal.text).into_iter().map(render).collect()
 }
 
 /// Renders a command with a button, because the figure has no terminal.
@@ -79,7 +79,7 @@ fn runnable(command: &str) -> String {
 /// Renders the solution's actions.
 fn solution(task: &SceneTask) -> String {
     let mut actions = String::new();
-    for remedy in task.solution.iter().map(scenario::remedy) {
+    for remedy in task.goal.solution.iter().map(scenario::remedy) {
         actions += &match &remedy.deed {
             Some(UserAction::Run(line)) => runnable(line),
             _ => format!("<p>{}</p>", escape(&remedy.text)),
@@ -100,7 +100,7 @@ pub(super) fn printed_answers(scene: &Scene) -> String {
 
     if let Some(task) = &scene.chapter.task {
         let heading = t!("course-guide-solution");
-        answers += &format!("<h3>{heading}</h3>{}{}", solution(task), blocks(&task.success));
+        answers += &format!("<h3>{heading}</h3>{}{}", solution(task), blocks(success(task)));
     }
     if answers.is_empty() {
         return answers;
@@ -109,6 +109,12 @@ pub(super) fn printed_answers(scene: &Scene) -> String {
         r#"<section class="answer-key"><h2>{}</h2>{answers}</section>"#,
         t!("course-guide-answers")
     )
+}
+
+/// Returns the success text that has no condition.
+fn success(task: &SceneTask) -> &str {
+    let reply = task.goal.replies.iter().find(|reply| reply.when.is_none());
+    reply.filter(|reply| reply.role == ReplyRole::Success).map_or("", |reply| &reply.text)
 }
 
 fn folded(summary: &str, html: &str) -> String {

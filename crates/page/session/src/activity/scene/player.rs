@@ -6,12 +6,12 @@ use base::{Duration, Instant, Str};
 use cluster::Command as Input;
 use diagnosis::fixes::Proof;
 use history::BranchId;
-use protocol::{
-    FIRST_OWN_SCENE, Message, SceneAddress, SceneMessage, SceneStatus, Speed, TaskState,
-};
-use scenario::{Recording, Scene, SceneStep, SceneTask, StepFutures, TaskAttempt, TimelineEvent};
+use protocol::{FIRST_OWN_SCENE, Message, SceneAddress, SceneMessage, SceneStatus, Speed};
+use scenario::{Recording, Scene, SceneStep, SceneTask, StepFutures, TimelineEvent};
 
 use super::SceneChange;
+use super::story::StoryPlayer;
+use super::task::OpenTask;
 use crate::observe::feed::micros;
 use crate::outbox::Outbox;
 use crate::run::{Run, subscription_of};
@@ -29,7 +29,7 @@ pub(crate) struct ScenePlayer {
     /// See [`protocol::SceneOutline::link`].
     link: String,
     /// The time at which the stage starts.
-    start: Instant,
+    pub(super) start: Instant,
     /// The time at which the stage ends.
     pub(super) end: Instant,
     /// The branch of the run that plays the scene.
@@ -39,8 +39,10 @@ pub(crate) struct ScenePlayer {
     pub(super) status: SceneStatus,
     /// What the page knows of that status.
     sent_status: SceneStatus,
-    /// The checks of the scene's task, if that is open.
-    pub(super) attempt: Option<TaskAttempt>,
+    /// The scene's task, if that is open.
+    pub(super) task: Option<OpenTask>,
+    /// The reader's progress, if the scene is a story. It then takes the place of `cues`.
+    pub(super) story: Option<StoryPlayer>,
     /// What is left to do, in order.
     cues: VecDeque<(Instant, Cue)>,
 }
@@ -63,14 +65,25 @@ pub(crate) enum Cue {
     Skip(Option<Duration>),
     /// Pauses the clock until the user acts.
     Finish,
+    /// Shows the diagram of the stage that a story has opened.
+    ShowStage,
+    /// Sets the speed that a story asks for.
+    Speed(Speed),
 }
 
 impl ScenePlayer {
     /// Creates a player that first performs the actions of the step's earlier stages.
     pub(super) fn new(scene: &Scene, address: SceneAddress) -> ScenePlayer {
+        let mut player = ScenePlayer::without_cues(scene, address);
+        let first = player.index - address.stage;
+        player.cues = (first..player.index).flat_map(|earlier| cues_of(scene, earlier)).collect();
+        player.go_to(scene, address, Instant::START);
+        player
+    }
+
+    pub(super) fn without_cues(scene: &Scene, address: SceneAddress) -> ScenePlayer {
         let (_, index) = scene.locate(address);
-        let first = index - address.stage;
-        let mut player = ScenePlayer {
+        ScenePlayer {
             address,
             index,
             file: scene.text.clone(),
@@ -81,11 +94,10 @@ impl ScenePlayer {
             needs_pause: false,
             status: SceneStatus::default(),
             sent_status: SceneStatus::default(),
-            attempt: None,
-            cues: (first..index).flat_map(|earlier| cues_of(scene, earlier)).collect(),
-        };
-        player.go_to(scene, address, Instant::START);
-        player
+            task: None,
+            story: None,
+            cues: VecDeque::new(),
+        }
     }
 
     /// Creates a player for a task that starts at the end of this stage, which the run replays.
@@ -93,8 +105,7 @@ impl ScenePlayer {
         let mut player = ScenePlayer::new(scene, address);
         player.end = SceneTask::start_after(player.end);
         player.cues = VecDeque::from([(player.end, Cue::Finish)]);
-        player.attempt = Some(task.attempt(player.end));
-        player.status.task = Some(TaskState::Open);
+        player.task = Some(OpenTask::new(scene, task));
         player
     }
 
@@ -110,13 +121,19 @@ impl ScenePlayer {
     /// Returns the time of the next cue, which the clock must not pass. A copy of the past has none,
     /// because it replays its log.
     pub fn next_cue(&self, run: &Run) -> Option<Instant> {
-        let (at, _) = self.cues.front()?;
-        run.is_live().then_some(*at)
+        let at = match &self.story {
+            Some(player) => player.story().next_look(),
+            None => self.cues.front()?.0,
+        };
+        run.is_live().then_some(at)
     }
 
     /// Takes the next cue, if the clock has reached it.
-    pub fn take_due_cue(&mut self, run: &Run) -> Option<Cue> {
+    pub fn take_due_cue(&mut self, run: &mut Run, out: &mut Outbox) -> Option<Cue> {
         self.next_cue(run).filter(|at| *at <= run.now())?;
+        if self.story.is_some() {
+            return self.take_story_cue(run, out);
+        }
         self.cues.pop_front().map(|(_, cue)| cue)
     }
 
@@ -129,17 +146,27 @@ impl ScenePlayer {
     /// Notes that the stage has ended. Returns whether to pause the clock.
     pub fn finish(&mut self, run: &Run) -> bool {
         self.status.is_finished = true;
+        if let Some(task) = &mut self.task {
+            task.begin(run);
+        }
         // A command that the user has typed in the meantime needs the clock, and so does a task.
-        run.is_scripted() && self.attempt.is_none()
+        run.is_scripted() && self.task.is_none()
     }
 
     /// Tells the page if the state of the stage or of the task has changed.
     pub fn send_status(&mut self, run: &Run, out: &mut Outbox) {
-        self.check_task(run);
+        if let Some(task) = &mut self.task {
+            task.evaluate(run, out);
+        }
         let status = self.status_in(run);
         if std::mem::replace(&mut self.sent_status, status) != status {
             out.push(Message::Scene(SceneMessage::Status(status)));
         }
+    }
+
+    /// Notes that the page is about to assume the default status, as it does for each new stage.
+    pub(super) fn forget_sent_status(&mut self) {
+        self.sent_status = SceneStatus::default();
     }
 
     /// Sends the times of a stage of the user's. The built-in files state all of theirs.
@@ -152,7 +179,10 @@ impl ScenePlayer {
 
     /// Returns what shows that the repairs in the run's diagrams work.
     pub fn proof_of_repairs(&self, run: &Run) -> Proof {
-        if self.address.scene >= FIRST_OWN_SCENE {
+        if self.story.is_some() {
+            // Finding the repair is the reader's part.
+            Proof::Missing
+        } else if self.address.scene >= FIRST_OWN_SCENE {
             Proof::Trial
         } else if self.is_as_written(run) {
             Proof::SceneTest
@@ -162,14 +192,22 @@ impl ScenePlayer {
     }
 
     fn status_in(&self, run: &Run) -> SceneStatus {
+        // A story's sentences are written for whatever the reader does.
+        if let Some(player) = &self.story {
+            return SceneStatus {
+                is_finished: player.story().is_ready(),
+                ..SceneStatus::default()
+            };
+        }
+
         let has_run_on = run.live().now() > self.end;
 
         // Undo and a command in the past both start a branch.
         let has_branched = run.past().live() != self.branch;
         let is_outdated = has_run_on && self.needs_pause;
-        let is_task = self.attempt.is_some();
-        let is_improvised = run.is_improvised() || is_task || has_branched || is_outdated;
-        SceneStatus { is_improvised, has_run_on, ..self.status }
+        let task = self.task.as_ref().map(OpenTask::state);
+        let is_improvised = run.is_improvised() || task.is_some() || has_branched || is_outdated;
+        SceneStatus { is_improvised, has_run_on, task, ..self.status }
     }
 
     /// Returns whether the cluster is in a state that the scene's timeline leads to.
@@ -221,7 +259,7 @@ impl ScenePlayer {
         } else {
             self.go_to(scene, address, run.now());
         }
-        self.sent_status = SceneStatus::default();
+        self.forget_sent_status();
         self.send_times(out);
         run.set_first_diagram(show.clone());
         out.push(Message::Scene(SceneMessage::Continued { address, show }));

@@ -1,13 +1,24 @@
 //! Hands a scene's cluster to the reader of its chapter: for the task, or in the playground.
 
-use base::{Instant, Str};
+use base::{Duration, Instant, Str};
 use cluster::Entry;
 use i18n::t;
-use protocol::{SCENE, SceneAddress, TaskState};
-use scenario::TaskAttempt;
+use protocol::{GoalState, GoalStatus, Message, SCENE, SceneAddress, SceneMessage, TaskState};
+use scenario::{GoalAttempt, Scene, SceneGoal, SceneTask, ScriptValues, StoryRehearsal};
 
 use super::{Lecture, ScenePlayer, SceneRun};
+use crate::outbox::Outbox;
 use crate::run::{Run, StartError};
+
+/// The task that a run plays.
+pub(super) struct OpenTask {
+    goal: SceneGoal,
+    values: ScriptValues,
+    /// The reader's attempt, once the run has reached the task's start.
+    attempt: Option<GoalAttempt>,
+    /// What the page knows of that attempt.
+    sent_status: Option<GoalStatus>,
+}
 
 /// What it takes to replay a begun task.
 pub(super) struct LeftTask {
@@ -15,20 +26,21 @@ pub(super) struct LeftTask {
     file: Str,
     log: Vec<Entry>,
     at: Instant,
-    attempt: Option<TaskAttempt>,
-    state: Option<TaskState>,
+    attempt: GoalAttempt,
 }
 
 impl Lecture {
     /// Keeps the user's work on the open task, because its run may be about to be replaced.
     pub(super) fn remember_task(&mut self, run: &Run, player: &ScenePlayer) {
-        if player.attempt.is_some() && !run.is_scripted() && !run.is_fast_forwarding() {
+        if let Some(attempt) = player.task.as_ref().and_then(|task| task.attempt.as_ref())
+            && !run.is_scripted()
+            && !run.is_fast_forwarding()
+        {
             self.left_task = Some(LeftTask {
                 file: player.file.clone(),
                 log: run.live().log().to_vec(),
                 at: run.live().now(),
-                attempt: player.attempt.clone(),
-                state: player.status.task,
+                attempt: attempt.clone(),
             });
         }
     }
@@ -44,11 +56,12 @@ impl Lecture {
         let mut player = ScenePlayer::for_task(scene, address, &task);
         run.open_after(scene.log_before(task.stage + 1), player.end);
 
-        if let Some(left) = self.left_task.as_ref().filter(|left| left.file == scene.text) {
+        if let Some(left) = self.left_task.as_ref().filter(|left| left.file == scene.text)
+            && let Some(task) = &mut player.task
+        {
             run.open_after(left.log.clone(), left.at);
             run.note_user_input();
-            player.attempt.clone_from(&left.attempt);
-            player.status.task = left.state;
+            task.attempt = Some(left.attempt.clone());
         }
         Ok(SceneRun { run, player })
     }
@@ -59,20 +72,58 @@ impl Lecture {
         let SceneRun { mut run, player } = self.open_address(&format!("{SCENE}{path}"))?;
         let scene = self.library.scene_at(player.address)?;
         run.set_plays_scene(false);
-        run.open_after(scene.log_before(player.index + 1), scene.start_of(player.index + 1));
+
+        let (log, end) = match &player.story {
+            Some(player) => shown_run(scene, player.story().reached())?,
+            None => (scene.log_before(player.index + 1), scene.start_of(player.index + 1)),
+        };
+        run.open_after(log, end);
         Ok(run)
     }
 }
 
-impl ScenePlayer {
-    /// Evaluates the open task's checks, once the reader has done something.
-    pub(super) fn check_task(&mut self, run: &Run) {
-        if let Some(attempt) = &mut self.attempt
-            && !run.is_scripted()
-            && run.is_live()
-            && attempt.evaluate(&run.check_context())
-        {
-            self.status.task = Some(TaskState::Passed);
+/// Returns the log and the time of a story whose goals were done for the reader, up to and including
+/// that of the stage with this index.
+fn shown_run(scene: &Scene, index: usize) -> Result<(Vec<Entry>, Instant), StartError> {
+    let play = || {
+        let mut rehearsal = StoryRehearsal::start(scene)?;
+        rehearsal.reach(index);
+        rehearsal.show();
+        Ok((rehearsal.cluster().log().to_vec(), rehearsal.cluster().now()))
+    };
+    scenario::within_scene_limits(play).ok_or(t!("open-story-limit"))?
+}
+
+impl OpenTask {
+    pub fn new(scene: &Scene, task: &SceneTask) -> OpenTask {
+        let (goal, values) = (task.goal.clone(), scene.values.clone());
+        OpenTask { goal, values, attempt: None, sent_status: None }
+    }
+
+    /// Begins the attempt at the run's present, unless an earlier one is being resumed.
+    pub fn begin(&mut self, run: &Run) {
+        let attempt = || self.goal.attempt(&self.values, run.live(), Duration::ZERO);
+        self.attempt.get_or_insert_with(attempt);
+    }
+
+    pub fn state(&self) -> TaskState {
+        match self.attempt.as_ref().map(|attempt| attempt.status().state) {
+            Some(GoalState::Passed) => TaskState::Passed,
+            _ => TaskState::Open,
+        }
+    }
+
+    /// Evaluates the task once the reader has done something, and tells the page what has changed.
+    pub fn evaluate(&mut self, run: &Run, out: &mut Outbox) {
+        let Some(attempt) = &mut self.attempt else { return };
+        if !run.is_scripted() && run.is_live() && !run.is_fast_forwarding() {
+            attempt.evaluate(&run.check_context());
+        }
+
+        let status = attempt.status();
+        if self.sent_status.as_ref() != Some(status) {
+            self.sent_status = Some(status.clone());
+            out.push(Message::Scene(SceneMessage::Goal(status.clone())));
         }
     }
 }
@@ -97,6 +148,7 @@ scene:
       text: Label it.
       checks:
       - expect: {kind: ConfigMap, metadata: {name: first, labels: {a: b}}}
+      success: It has the label.
 ";
 
     #[test]
@@ -134,6 +186,19 @@ scene:
         page.until("the task passes", |page| page.scene.task == Some(TaskState::Passed));
 
         reread(&mut page);
+        assert_eq!(page.scene.task, Some(TaskState::Passed));
+    }
+
+    #[test]
+    fn the_success_text_goes_when_it_is_no_longer_true() {
+        let reply = |page: &Page| page.goals.last().and_then(|status| status.reply);
+        let mut page = Page::open(Start::File(FILE.into()));
+        finish(&mut page, SceneCommand::Task(FIRST_OWN_SCENE));
+        page.finish("kubectl label cm first a=b");
+        page.until("the text appears", |page| reply(page).is_some());
+
+        page.finish("kubectl label cm first a-");
+        page.until("the text goes", |page| reply(page).is_none());
         assert_eq!(page.scene.task, Some(TaskState::Passed));
     }
 

@@ -95,6 +95,8 @@ pub(crate) struct Page {
     pub(crate) progress: Option<protocol::Progress>,
     /// The state of the lecture's open step.
     pub(crate) scene: protocol::SceneStatus,
+    /// Each report about a goal, in order.
+    pub(crate) goals: Vec<protocol::GoalStatus>,
 }
 
 impl Page {
@@ -166,6 +168,7 @@ impl Page {
                 }
                 Message::Time(TimeMessage::Futures(state)) => self.futures = state.map(|it| *it),
                 Message::Scene(protocol::SceneMessage::Status(status)) => self.scene = status,
+                Message::Scene(protocol::SceneMessage::Goal(status)) => self.goals.push(status),
                 Message::Scene(protocol::SceneMessage::Continued { show, .. }) => {
                     self.opening_view = show;
                     self.scene = Default::default();
