@@ -178,6 +178,12 @@ fn compare(root: &Json, schema: &Json, template: &str) -> usize {
     let known =
         complaint(&template, &format!("{PROBE}: 1"), &["; expected one of ", "valid fields are "]);
     let mut known: Vec<&str> = known.iter().flat_map(|known| known.split(", ")).collect();
+    // A goal and a task share their parser, which reads the other's field only to reject it.
+    for (owner, key) in [("goal: {*}", "failed"), ("task: {*}", "buttons")] {
+        if template.contains(owner) {
+            known.retain(|known| *known != key);
+        }
+    }
     let current = properties.fields().iter().filter(|(_, rule)| rule.get("deprecated").is_none());
     let mut listed: Vec<&str> =
         current.map(|(key, _)| &**key).filter(|key| *key != "base").collect();
