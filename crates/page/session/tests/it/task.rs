@@ -1,9 +1,9 @@
-//! Solves a scene's task as a reader does: with the handles that its diagram shows.
+//! Works on a scene's task as a reader does: with its diagram's handles and its text's Run buttons.
 
 use diagram::Size;
 use diagram::still::{NARROW, Still, WIDE, figure_layout};
 use protocol::{
-    Command, Effect, FIRST_OWN_SCENE, Handle, SceneCommand, StageOutline, TaskState, View,
+    Command, Effect, FIRST_OWN_SCENE, Handle, SceneCommand, StageOutline, TaskState, TextNode, View,
 };
 use scenario::{Scene, SceneTask, TimelineEvent};
 
@@ -21,23 +21,14 @@ pub struct Solved {
     pub errors: Vec<String>,
 }
 
-/// Performs the solution of a scene's task with handles.
+/// Performs the solution of a scene's task, and then each of its wrong moves from the start.
 pub fn solve(scene: &Scene, task: &SceneTask) -> Solved {
     let mut page = Page::default();
     page.send(Command::UseScenes(vec![scene.text.to_string()]));
-    let start = SceneCommand::Task(FIRST_OWN_SCENE);
-    let picture = take_still(&mut page, start, &StageOutline::default());
+    let picture = start_task(&mut page);
 
     let mut solved = Solved { picture, handles: Vec::new(), errors: Vec::new() };
-    solved.list_handles(&page);
-    for (index, action) in task.goal.solution.iter().enumerate() {
-        if index > 0 {
-            page.pass(SceneTask::ACTION_INTERVAL.as_micros().unsigned_abs() / 1_000);
-            solved.list_handles(&page);
-        }
-        solved.perform(action, &mut page);
-    }
-
+    solved.perform_all(task, &task.goal.solution, &mut page);
     let has_passed = (0..SceneTask::WAIT_MAX.as_micros() / 1_000_000).any(|_| {
         page.pass(1_000);
         page.scene.task == Some(TaskState::Passed)
@@ -45,10 +36,33 @@ pub fn solve(scene: &Scene, task: &SceneTask) -> Solved {
     if !has_passed {
         solved.errors.push("the worker never reports that the task has passed".into());
     }
+
+    // `Scene::verify` checks the replies that these get.
+    for wrong in &task.goal.wrong {
+        start_task(&mut page);
+        solved.perform_all(task, &wrong.actions, &mut page);
+    }
     solved
 }
 
+fn start_task(page: &mut Page) -> Still {
+    take_still(page, SceneCommand::Task(FIRST_OWN_SCENE), &StageOutline::default())
+}
+
 impl Solved {
+    fn perform_all(&mut self, task: &SceneTask, actions: &[TimelineEvent], page: &mut Page) {
+        for (index, action) in actions.iter().enumerate() {
+            if index > 0 {
+                page.pass(SceneTask::ACTION_INTERVAL.as_micros().unsigned_abs() / 1_000);
+            }
+            self.list_handles(page);
+            match action {
+                TimelineEvent::Run(line) if has_run_button(task, line) => page.start(line),
+                _ => self.use_handle(action, page),
+            }
+        }
+    }
+
     fn list_handles(&mut self, page: &Page) {
         let on_phone = drawn_handles(page, self.picture.view, NARROW);
         for handle in drawn_handles(page, self.picture.view, WIDE) {
@@ -60,7 +74,7 @@ impl Solved {
         }
     }
 
-    fn perform(&mut self, action: &TimelineEvent, page: &mut Page) {
+    fn use_handle(&mut self, action: &TimelineEvent, page: &mut Page) {
         let mut effect = None;
         for (place, pane) in PANES {
             let handles = drawn_handles(page, self.picture.view, pane);
@@ -76,6 +90,13 @@ impl Solved {
             _ => {}
         }
     }
+}
+
+/// Returns whether the task's text has this command in a code block that gets a Run button.
+fn has_run_button(task: &SceneTask, line: &str) -> bool {
+    let is_command =
+        |node: &TextNode| matches!(node, TextNode::CodeBlock(code) if code.trim() == line.trim());
+    line.starts_with("kubectl ") && scenario::guide_blocks(&task.goal.text).iter().any(is_command)
 }
 
 fn drawn_handles(page: &Page, view: View, pane: Size) -> Vec<Handle> {
