@@ -1,6 +1,6 @@
 //! A scene without its sentence and controls, for an article that supplies both.
 
-use diagram::still::{NARROW, WIDE};
+use diagram::still::{NARROW, STORY_NARROW, STORY_WIDE, WIDE};
 use protocol::Stop;
 use yew::prelude::*;
 
@@ -49,7 +49,8 @@ pub fn use_article_commands(bus: &Bus) {
 /// Renders the diagram as its still has it, above the last command.
 pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
     let Picture { view, board, emphasis } = page.picture();
-    let figure = if container.is_narrow { NARROW } else { WIDE };
+    let (wide, narrow) = if page.is_story() { (STORY_WIDE, STORY_NARROW) } else { (WIDE, NARROW) };
+    let figure = if container.is_narrow { narrow } else { wide };
     let areas = card::figure_areas(page, figure);
     let pane = Some(areas.diagram_size());
     let line = command::scene_line(page, bus).map(SceneLine::without_controls);

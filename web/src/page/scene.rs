@@ -72,6 +72,11 @@ impl Page {
             || self.run.scene.transition.as_ref().is_some_and(|it| it.is_from_other_scene)
     }
 
+    /// Returns whether the open scene is a story.
+    pub fn is_story(&self) -> bool {
+        self.open_stage().is_some_and(|stage| stage.is_in_story)
+    }
+
     /// Returns the last command that the scene ran itself.
     pub fn scene_command(&self) -> Option<&Rc<Entry>> {
         let id = self.run.scene.last_command?;

@@ -1,5 +1,7 @@
 //! The page's copy of one diagram: items by key, each in a stable slot.
 
+mod stage;
+
 use std::rc::Rc;
 
 use base::BTreeMap;

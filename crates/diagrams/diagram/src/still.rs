@@ -30,6 +30,10 @@ pub const WIDE: Size = Size { w: 880.0, h: 480.0 };
 /// The pane of a figure above the guide's text, on a phone. In a lower one, diagrams leave out
 /// parts that the scenes name.
 pub const NARROW: Size = Size { w: 390.0, h: 436.0 };
+/// The pane of a story's figure beside its text. With the command line, the figure is 540 high.
+pub const STORY_WIDE: Size = Size { w: 800.0, h: 500.0 };
+/// The pane of a story's figure on a phone. With the command line, the figure is 330 high.
+pub const STORY_NARROW: Size = Size { w: 390.0, h: 290.0 };
 /// The canvas of Present mode in a 1366x650 window.
 pub const PROJECTOR: Size = Size { w: 1366.0, h: 437.0 };
 /// The canvas of Present mode in a 390x664 window.
@@ -45,6 +49,8 @@ pub struct SceneStills {
     pub stages: Vec<Still>,
     /// For each stage, how its goal has ended when it was done for the reader.
     pub goals: Vec<Option<GoalStatus>>,
+    /// For each stage, the moment at which its goal has ended.
+    pub goal_ends: Vec<Option<Still>>,
     /// The start of its chapter's task.
     pub task: Option<Still>,
 }
@@ -54,7 +60,7 @@ pub struct SceneStills {
 pub struct Still {
     /// The diagram.
     pub view: View,
-    /// Its items.
+    /// Its items, including those that the stage omits.
     pub board: Board,
     /// What the stage changes about it. A task has none.
     pub emphasis: Option<Emphasis>,
@@ -114,16 +120,25 @@ impl Still {
         self.element(pane, Fitting::Lecture)
     }
 
+    /// Returns the items and handles that are laid out.
+    pub fn shown_board(&self) -> Board {
+        match &self.emphasis {
+            Some(emphasis) => self.board.for_stage(&emphasis.stage),
+            None => self.board.clone(),
+        }
+    }
+
     /// Divides a pane between the diagram and the card, and lays out both.
     pub fn layout(&self, pane: Size, fitting: Fitting) -> StillLayout {
         let emphasis = self.emphasis.as_ref();
         let areas = FigureAreas::new(pane, emphasis.and_then(|it| it.stage.card_space));
         let size = areas.diagram_size();
+        let board = self.shown_board();
 
         let (plain, scale) = match fitting {
-            Fitting::Chapter if !areas.is_stacked() => figure_layout(self.view, &self.board, size),
-            Fitting::Chapter | Fitting::Lecture => stage_layout(self.view, &self.board, size),
-            Fitting::Whole => whole(self.view, &self.board, size),
+            Fitting::Chapter if !areas.is_stacked() => figure_layout(self.view, &board, size),
+            Fitting::Chapter | Fitting::Lecture => stage_layout(self.view, &board, size),
+            Fitting::Whole => whole(self.view, &board, size),
         };
         let emphasized = match emphasis {
             Some(emphasis) => plain.emphasize(emphasis, size.h / scale),

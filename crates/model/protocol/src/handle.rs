@@ -86,6 +86,65 @@ pub enum HandleKind {
     Amount,
 }
 
+/// Derives the name of each kind and the list of all names from one table.
+macro_rules! kind_names {
+    ($($kind:pat => $name:literal,)*) => {
+        impl HandleKind {
+            /// Every result of [`HandleKind::name`].
+            pub const NAMES: &[&str] = &[$($name),*];
+
+            /// Returns the kind's name in a scene file, which both handles of a stepper share.
+            pub fn name(self) -> &'static str {
+                use HandleKind::*;
+                match self {
+                    $($kind => $name,)*
+                }
+            }
+        }
+    };
+}
+
+kind_names! {
+    Delete => "delete",
+    Restart => "restart",
+    AddLabel => "addLabel",
+    RemoveLabel => "removeLabel",
+    Selector => "selector",
+    TargetPort => "targetPort",
+    Replicas(_) => "replicas",
+    Image => "image",
+    Pause => "pause",
+    RollBack => "rollBack",
+    Probe => "probe",
+    MinReplicas(_) => "minReplicas",
+    MaxReplicas(_) => "maxReplicas",
+    Parallelism(_) => "parallelism",
+    Schedule => "schedule",
+    Suspend => "suspend",
+    RunNow => "runNow",
+    Path => "path",
+    Backend => "backend",
+    AddPeer => "addPeer",
+    RemovePeer => "removePeer",
+    Value => "value",
+    Write => "write",
+    Size(_) => "size",
+    Retain => "retain",
+    PodQuota(_) => "podQuota",
+    AddBinding => "addBinding",
+    RemoveBinding => "removeBinding",
+    Cordon => "cordon",
+    Unplug => "unplug",
+    Plug => "plug",
+    Power => "power",
+    Crash => "crash",
+    Send => "send",
+    User => "user",
+    Url => "url",
+    ServiceType => "serviceType",
+    Amount => "amount",
+}
+
 /// The direction of a stepper's handle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[allow(missing_docs)]

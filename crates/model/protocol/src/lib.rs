@@ -116,8 +116,8 @@ pub use reader::{
 pub use resilience::{ResilienceCommand, ResilienceMessage};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use scene::{
-    COMPONENT_SCENES, CardLine, CardSpace, FIRST_OWN_SCENE, GoalState, GoalStatus, LECTURES,
-    ONE_HOUR_SCENES, PartSelector, Phrase, PredictionRole, SCENE, SCENE_CLUSTER, SCENES,
+    COMPONENT_SCENES, CardLine, CardSpace, FIRST_OWN_SCENE, GoalState, GoalStatus, HandleSelector,
+    LECTURES, ONE_HOUR_SCENES, PartSelector, Phrase, PredictionRole, SCENE, SCENE_CLUSTER, SCENES,
     SECONDS_PER_PRESS, SceneAddress, SceneChoice, SceneCommand, SceneMessage, SceneOutline,
     SceneStatus, StageCard, StageOutline, StepOutline, TaskState, minutes_to_present,
 };

@@ -1,5 +1,6 @@
 //! Plays a scene file, prints each stage's output and problems, and draws the stages as an HTML file.
-//! It also solves the task, and lists the handles of its diagram.
+//! It also solves the task, and lists the handles of its diagram. Of a story, it lists each stage's
+//! handles, and draws the stage before and after its goal in both of a story's panes.
 //!
 //! `cargo run --package session --example stages -- OUT.html FILE [parts] [SCREEN]`
 //!
@@ -17,6 +18,8 @@ mod panes;
 mod sheet;
 #[path = "../tests/it/stages.rs"]
 mod stages;
+#[path = "shared/story.rs"]
+mod story;
 #[path = "../tests/it/task.rs"]
 mod task;
 
@@ -36,10 +39,27 @@ fn main() -> Result<(), Box<dyn Error>> {
 
     let text = std::fs::read_to_string(file)?;
     let scene = scenario::Scene::parse(&text).map_err(|invalid| invalid.to_string())?;
-    let reports = scene.verify()?;
-    let results = reports.iter().zip(stages::play(&scene, protocol::FIRST_OWN_SCENE));
-
     let mut html = sheet::head() + &format!("<style>{}</style>", still::style());
+    let problem_count = if scene.outline.is_story {
+        story::report(&scene, has_option("parts"), &mut html)?
+    } else {
+        report(&scene, screen, has_option("parts"), &mut html)?
+    };
+
+    std::fs::write(out, html)?;
+    if problem_count > 0 { Err(format!("{problem_count} problems").into()) } else { Ok(()) }
+}
+
+/// Prints each stage and the task, and adds their figures to `html`. Returns the number of problems.
+fn report(
+    scene: &scenario::Scene,
+    screen: Screen,
+    lists_parts: bool,
+    html: &mut String,
+) -> Result<usize, String> {
+    let reports = scene.verify()?;
+    let results = reports.iter().zip(stages::play(scene, protocol::FIRST_OWN_SCENE));
+
     let mut listed = Vec::new();
     let mut problem_count = 0;
     for ((address, stage), (report, (picture, errors))) in scene.stages(0).zip(results) {
@@ -50,17 +70,17 @@ fn main() -> Result<(), Box<dyn Error>> {
             problem_count += 1;
         }
 
-        if has_option("parts") {
+        if lists_parts {
             let parts = parts_of(&picture.layout(screen.size, screen.fitting).plain);
             let new = parts.iter().filter(|part| !listed.contains(*part));
             new.for_each(|part| println!("  {part}"));
             listed = parts;
         }
-        html += &figure(&picture, screen, &format!("{number} {}", still::sentence_html(stage)));
+        *html += &figure(&picture, screen, &format!("{number} {}", still::sentence_html(stage)));
     }
 
     if let (Some(task), Some(report)) = (&scene.chapter.task, reports.last()) {
-        let solved = task::solve(&scene, task);
+        let solved = task::solve(scene, task);
         println!("## Task: {}\n{}", task.goal.text, report.transcript.trim_end());
         for handle in &solved.handles {
             println!("  handle {handle}");
@@ -70,11 +90,9 @@ fn main() -> Result<(), Box<dyn Error>> {
             problem_count += 1;
         }
 
-        html += &figure(&solved.picture, screen, "Task");
+        *html += &figure(&solved.picture, screen, "Task");
     }
-
-    std::fs::write(out, html)?;
-    if problem_count > 0 { Err(format!("{problem_count} problems").into()) } else { Ok(()) }
+    Ok(problem_count)
 }
 
 /// Lists each item with its own texts, then the other texts and the fields.

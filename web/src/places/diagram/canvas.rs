@@ -38,7 +38,7 @@ use crate::widgets::manifest::{self, DrawnDiagram};
 use animation::Animations;
 pub use draw::Drawing;
 use draw::SvgDefs;
-use emphasis::use_emphasis;
+use emphasis::{use_emphasis, use_stage_board};
 use handles::Handles;
 use highlight::HopHighlight;
 use keyboard::on_key;
@@ -113,6 +113,8 @@ pub struct CanvasProps {
 #[component]
 pub fn Canvas(props: &CanvasProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
+    let stage_board = use_stage_board(props.board.clone(), props.emphasis.clone());
+    let props = &CanvasProps { board: stage_board, ..props.clone() };
     let frame = use_node_ref();
     let as_table = use_state(|| false);
     let size = use_size(frame.clone(), *as_table);

@@ -79,7 +79,11 @@ impl<'a> Viewer<'a> {
             for (stage, stage_outline) in step_outline.stages.iter().enumerate() {
                 let command = SceneCommand::Play(SceneAddress { scene, step, stage });
                 stills.stages.push(self.watch(command, Some(stage_outline))?);
-                stills.goals.push(self.show_goal(stage_outline, &mut |_| {})?);
+
+                let mut goal_end = None;
+                let status = self.show_goal(stage_outline, &mut |frame| goal_end = Some(frame))?;
+                stills.goals.push(status);
+                stills.goal_ends.push(goal_end);
             }
         }
 

@@ -1,8 +1,10 @@
 //! What one stage of a scene says, and which parts of its diagram it draws attention to.
 
+use std::fmt;
+
 use serde::{Deserialize, Serialize};
 
-use crate::{CardSpace, Micros, StageCard};
+use crate::{CardSpace, HandleKind, Micros, StageCard};
 
 /// What the audience sees after one press.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +17,12 @@ pub struct StageOutline {
     pub show: Vec<PartSelector>,
     /// The parts that aren't drawn.
     pub hide: Vec<PartSelector>,
+    /// The keys of the items that are taken out before the layout. `*` stands for any text.
+    pub omit: Vec<String>,
+    /// The only handles to offer, or `None` for all of the diagram's.
+    pub handles: Option<Vec<HandleSelector>>,
+    /// Whether the stage is part of a [story](crate::SceneOutline::is_story).
+    pub is_in_story: bool,
     /// The text that is enlarged in its place once the stage has ended. The first match counts.
     pub point: Vec<PartSelector>,
     /// The last step of a component's decision that is drawn, from 0 to 9.
@@ -77,6 +85,35 @@ impl PartSelector {
     }
 }
 
+/// Selects the handles of one kind on some items.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HandleSelector {
+    /// The [name](HandleKind::name) of their kind.
+    pub kind: String,
+    /// The key of the items, in which `*` stands for any text.
+    pub key: String,
+}
+
+impl HandleSelector {
+    /// Parses `KIND KEY`.
+    pub fn parse(text: &str) -> Option<HandleSelector> {
+        let (kind, key) = text.trim().split_once(' ')?;
+        let is_known = HandleKind::NAMES.contains(&kind);
+        is_known.then(|| HandleSelector { kind: kind.into(), key: key.trim().into() })
+    }
+
+    /// Returns whether it selects the handles of a kind on the item with this key.
+    pub fn matches(&self, kind: HandleKind, key: &str) -> bool {
+        self.kind == kind.name() && base::glob::matches(&self.key, key)
+    }
+}
+
+impl fmt::Display for HandleSelector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.kind, self.key)
+    }
+}
+
 /// The role of a stage in the scene's question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PredictionRole {
@@ -106,6 +143,11 @@ impl StageOutline {
     /// Returns the sentence as plain text.
     pub fn text(&self) -> String {
         self.sentence.iter().map(|phrase| phrase.text.as_str()).collect()
+    }
+
+    /// Returns whether the stage offers the handles of a kind on the item with this key.
+    pub fn offers(&self, kind: HandleKind, key: &str) -> bool {
+        self.handles.as_ref().is_none_or(|offered| offered.iter().any(|it| it.matches(kind, key)))
     }
 
     /// Returns the parts that the sentence, `show` and `point` name.

@@ -1,5 +1,7 @@
 //! Checks a scene file for its author: its claims, its commands, its task and the parts that it names.
 
+mod unmatched;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use diagram::still::{Simulator, Still, Viewer};
@@ -11,6 +13,7 @@ use protocol::{
 use scenario::{Finding, Scene, SceneField, SceneMistake, ScenePlace, Validation};
 
 use crate::still::VirtualWorker;
+use unmatched::UnmatchedEntries;
 
 /// The canvas of Present mode on a projector.
 const CANVAS: Size = Size { w: 1366.0, h: 516.0 };
@@ -67,11 +70,12 @@ pub(super) fn review(
     worker.send(Command::UseScenes(vec![scene.text.to_string()])).map_err(refusal)?;
 
     let mut subjects = Subjects::default();
+    let mut unmatched = UnmatchedEntries::of(scene);
     let mut undrawn_parts = Vec::new();
     let mut viewer = Viewer::new(&mut worker);
     viewer.frame_ms = FRAME_MS;
     for (index, (address, stage)) in scene.stages(FIRST_OWN_SCENE).enumerate() {
-        let watched = watch(&mut viewer, &mut subjects, index, address, stage);
+        let watched = watch(&mut viewer, &mut subjects, &mut unmatched, index, address, stage);
         let (still, undrawn) = watched.map_err(|reason| stage_refusal(scene, index, reason))?;
         undrawn_parts.push(undrawn);
         on_stage(index, still);
@@ -100,6 +104,7 @@ pub(super) fn review(
         }
     }
     review.mistakes.extend(subjects.never_drawn());
+    review.mistakes.extend(unmatched.mistakes());
     Ok(review)
 }
 
@@ -152,6 +157,7 @@ impl Subjects {
 fn watch(
     viewer: &mut Viewer<'_>,
     subjects: &mut Subjects,
+    unmatched: &mut UnmatchedEntries,
     index: usize,
     address: SceneAddress,
     stage: &StageOutline,
@@ -160,6 +166,7 @@ fn watch(
     let mut samples = Vec::new();
     let mut frame_count = 0_u32;
     let mut sample = |frame: Still| {
+        unmatched.look_at(&frame.board);
         if subject(&frame.board).is_none_or(|item| item.model != Model::Absent) {
             subjects.drawn.extend(frame.board.focus.clone());
         }
@@ -170,6 +177,7 @@ fn watch(
     };
     let still = viewer.watch_frames(SceneCommand::Play(address), Some(stage), &mut sample)?;
     viewer.show_goal(stage, &mut sample)?;
+    unmatched.look_at(&still.board);
 
     match subject(&still.board) {
         Some(item) if item.model == Model::Absent => {
@@ -193,7 +201,7 @@ fn watch(
 
 /// Returns the end of a message, which lists the items and fields that a stage can name.
 fn valid_parts(still: &Still) -> String {
-    let picture = layout(still.view, &still.board, CANVAS);
+    let picture = layout(still.view, &still.shown_board(), CANVAS);
     let keys: BTreeSet<String> =
         picture.figures().filter_map(|figure| figure.key().map(str::to_owned)).collect();
     let fields =
@@ -201,15 +209,23 @@ fn valid_parts(still: &Still) -> String {
     let fields: BTreeSet<String> =
         fields.map(|field| format!("{}@{}", object_of(&field.object), field.path)).collect();
 
-    let mut parts = Vec::from_iter(keys.into_iter().chain(fields));
-    if parts.is_empty() {
+    if keys.is_empty() && fields.is_empty() {
         return "; it shows no objects".into();
     }
+    format!(
+        "; name a 'text' in it, or one of its parts: {}",
+        listed(keys.into_iter().chain(fields))
+    )
+}
+
+/// Joins the first of some parts for a message, and counts the others.
+fn listed(parts: impl Iterator<Item = String>) -> String {
+    let mut parts = Vec::from_iter(parts);
     if parts.len() > LISTED_PARTS_MAX {
         let others = parts.split_off(LISTED_PARTS_MAX);
         parts.push(format!("and {} more", others.len()));
     }
-    format!("; name a 'text' in it, or one of its parts: {}", parts.join(", "))
+    parts.join(", ")
 }
 
 /// Describes the parts that a diagram lacks at every size, each with the field that names it.
@@ -219,8 +235,9 @@ fn missing_parts(still: &Still) -> Vec<(SceneField, String)> {
     else {
         return Vec::new();
     };
-    let lay_out = |size| layout(still.view, &still.board, size);
-    let (enlarged, _) = fill_stage(&still.board, CANVAS, &lay_out);
+    let board = still.shown_board();
+    let lay_out = |size| layout(still.view, &board, size);
+    let (enlarged, _) = fill_stage(&board, CANVAS, &lay_out);
 
     let mut missing = missing_in(&enlarged, emphasis);
     for size in [CANVAS, PHONE_CANVAS] {

@@ -1,8 +1,11 @@
 //! Checks that each diagram fills every pane with its example, without overlaps or cut text, and
 //! that it names its namespace.
 
+use std::collections::BTreeMap;
+
+use diagram::still::{STORY_NARROW, STORY_WIDE, figure_layout};
 use diagram::{Board, Scene, Size};
-use protocol::{Op, ROWS, Reset, View, ViewFrame};
+use protocol::{Op, ROWS, Reset, StageOutline, View, ViewFrame};
 
 use crate::page::Page;
 use crate::panes::{PANES, PLAY, Pane, invalid_sizes};
@@ -37,6 +40,28 @@ fn every_diagram_fills_its_pane() {
         errors.extend(found.concat().iter().map(|error| format!("{} {error}", row.name)));
     }
     assert!(errors.is_empty(), "\n{}", errors.join("\n"));
+}
+
+/// A stage can omit anything, including the diagram's subject.
+#[test]
+fn every_diagram_survives_omitted_items() {
+    for row in &ROWS {
+        let page = Page::example(row.name);
+        let board = &page.boards[&row.view];
+
+        // One item stands for each sort of key, which is also omitted as a whole.
+        let sort = |key: &str| format!("{}*", key.split('/').next().unwrap_or_default());
+        let keys = BTreeMap::from_iter(board.items().map(|it| (sort(&it.key), it.key.clone())));
+        for pattern in keys.keys().chain(keys.values()).chain(&board.focus) {
+            let stage = StageOutline { omit: vec![pattern.clone()], ..StageOutline::default() };
+            let rest = board.for_stage(&stage);
+            for pane in [STORY_WIDE, STORY_NARROW] {
+                let (scene, _) = figure_layout(row.view, &rest, pane);
+                let svg = diagram::svg(&scene, &Default::default(), "");
+                assert!(!svg.contains("NaN"), "{} without {pattern}", row.name);
+            }
+        }
+    }
 }
 
 fn overlaps(pane: Pane, view: View, board: &Board) -> Vec<String> {

@@ -136,7 +136,8 @@ fn pieces(line: &str) -> Vec<&str> {
     pieces
 }
 
-fn describe(handle: &Handle) -> String {
+/// Returns what a handle does.
+pub fn describe(handle: &Handle) -> String {
     let command = |input: &str| handle.command(input, "default").unwrap_or_else(|why| why);
     match &handle.effect {
         Effect::Run => command(""),

@@ -26,7 +26,7 @@ pub(crate) struct Section {
 struct StepDefaults {
     view: Option<ViewSpec>,
     is_failure: bool,
-    /// Has the step's sentence and hidden parts.
+    /// Has the step's sentence, and what its diagram leaves out.
     outline: StageOutline,
 }
 
@@ -86,6 +86,10 @@ impl Section {
         let name = fields.text("name").map_or_else(|| number.to_string(), |name| name.to_string());
         let is_failure = fields.flag("failure");
         let mut defaults = StepDefaults { is_failure, ..StepDefaults::default() };
+        if self.outline.is_story {
+            defaults.outline.is_in_story = true;
+            defaults.outline.handles = Some(Vec::new());
+        }
 
         let mut stages = Vec::new();
         let own_stages = fields.objects("stages");
@@ -93,7 +97,7 @@ impl Section {
             stages.push(self.read_stage(fields, &defaults));
         } else {
             defaults.view = file::step_view(&fields);
-            defaults.outline.hide = stage::read_parts(&fields, "hide");
+            defaults.outline = stage::read_inherited(&fields, &defaults.outline);
             defaults.outline.sentence =
                 stage::read_sentence(&fields, &fields.text("text").unwrap_or_default());
             fields.finish();

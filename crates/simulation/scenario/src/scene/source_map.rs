@@ -55,6 +55,10 @@ pub enum SceneField {
     Text,
     /// The list `show`.
     Show,
+    /// The entry with this index in `omit`.
+    Omit(usize),
+    /// The entry with this index in `handles`.
+    Handle(usize),
     /// The text `point`.
     Point,
     /// The diagram's subject.
@@ -87,7 +91,9 @@ impl SceneSourceMap<'_> {
                 let (step, stage) = self.paths_of(index);
                 let mut paths = field.paths_in(&stage, self.scene.steps[index].goal.as_ref());
                 match field {
-                    SceneField::Text => paths.extend(field.paths_in(&step, None)),
+                    SceneField::Text | SceneField::Omit(_) | SceneField::Handle(_) => {
+                        paths.extend(field.paths_in(&step, None));
+                    }
                     SceneField::Focus => {
                         paths.extend(field.paths_in(&step, None));
                         paths.push("view.focus".into());
@@ -176,6 +182,8 @@ impl SceneField {
             }
             SceneField::Text => vec!["text".into()],
             SceneField::Show => vec!["show".into()],
+            SceneField::Omit(index) => vec![format!("omit[{index}]")],
+            SceneField::Handle(index) => vec![format!("handles[{index}]")],
             SceneField::Point => vec!["point".into()],
             SceneField::Focus => vec!["view.focus".into()],
         };

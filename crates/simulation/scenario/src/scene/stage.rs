@@ -1,8 +1,8 @@
 //! Reads what a stage says and shows: its sentence, its parts and its role in the scene's question.
 
 use protocol::{
-    CardLine, CardSpace, Field, PartSelector, Phrase, PredictionRole, SceneChoice, SceneOutline,
-    StageCard, StageOutline,
+    CardLine, CardSpace, Field, HandleKind, HandleSelector, PartSelector, Phrase, PredictionRole,
+    SceneChoice, SceneOutline, StageCard, StageOutline,
 };
 
 use super::{Scene, excerpt};
@@ -19,7 +19,7 @@ const OUTPUT_LINES_MIN: usize = 5;
 /// The lines that are reserved for each named text of an output: its own, and its key or its gaps.
 const LINES_PER_NAMED_TEXT: usize = 2;
 
-/// Reads a stage of a scene. `step` has the defaults for its sentence and its hidden parts.
+/// Reads a stage of a scene. `step` has the defaults for its sentence and for what it leaves out.
 pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutline) -> StageOutline {
     let prediction = fields.word("prediction", ROLES);
     let right = scene.choices.iter().find(|choice| choice.is_right);
@@ -59,18 +59,34 @@ pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutlin
     StageOutline {
         sentence,
         show: read_parts(fields, "show"),
-        hide: if fields.any("hide").is_some() {
-            read_parts(fields, "hide")
-        } else {
-            step.hide.clone()
-        },
         point: point.unwrap_or_default(),
         decision: fields.integer("decision", 0, 9).map(|step| step as u8),
         card: manifest.or(output),
         prediction,
         hides_command,
-        ..StageOutline::default()
+        ..read_inherited(fields, step)
     }
+}
+
+/// Reads what a stage or a step leaves out of its diagram. A missing field comes from `defaults`.
+pub(super) fn read_inherited(fields: &Fields<'_>, defaults: &StageOutline) -> StageOutline {
+    let mut outline = defaults.clone();
+    if fields.any("hide").is_some() {
+        outline.hide = read_parts(fields, "hide");
+    }
+    if fields.any("omit").is_some() {
+        let wanted = "a list of keys such as pod/default/web-*";
+        outline.omit = read_list(fields, "omit", wanted, |text| match parse_part(text.trim())? {
+            PartSelector::Item(key) if !key.contains('|') => Some(key),
+            _ => None,
+        });
+    }
+    if fields.any("handles").is_some() {
+        let kinds = HandleKind::NAMES.join(", ");
+        let wanted = format!("a list of entries such as \"power node/*\", with a kind ({kinds})");
+        outline.handles = Some(read_list(fields, "handles", &wanted, HandleSelector::parse));
+    }
+    outline
 }
 
 /// Gives all stages of a step the same space for their cards, and lets a manifest stay in it.
@@ -144,11 +160,21 @@ pub(super) fn read_choices(scene: &Fields<'_>) -> Vec<SceneChoice> {
 }
 
 /// Reads a list of parts.
-pub(super) fn read_parts(fields: &Fields<'_>, key: &'static str) -> Vec<PartSelector> {
+fn read_parts(fields: &Fields<'_>, key: &'static str) -> Vec<PartSelector> {
     let wanted = format!("a list of parts {PART_EXAMPLES}");
-    let entries = fields.each(key, &wanted, |value| {
+    read_list(fields, key, &wanted, parse_parts).concat()
+}
+
+/// Reads a list of texts that are matched against every frame, so that their length has a limit.
+fn read_list<T>(
+    fields: &Fields<'_>,
+    key: &'static str,
+    wanted: &str,
+    parse: fn(&str) -> Option<T>,
+) -> Vec<T> {
+    let entries = fields.each(key, wanted, |value| {
         let text = value.as_str()?;
-        Some((text.len(), parse_parts(text)?))
+        Some((text.len(), parse(text)?))
     });
 
     if entries.iter().map(|(length, _)| length).sum::<usize>() > MARKUP_BYTES_MAX {
@@ -158,7 +184,7 @@ pub(super) fn read_parts(fields: &Fields<'_>, key: &'static str) -> Vec<PartSele
         );
         return Vec::new();
     }
-    entries.into_iter().flat_map(|(_, parts)| parts).collect()
+    entries.into_iter().map(|(_, entry)| entry).collect()
 }
 
 /// Returns any text as a scene's sentence that names no part of the diagram.

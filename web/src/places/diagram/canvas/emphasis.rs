@@ -1,4 +1,4 @@
-//! Applies the emphasis of a scene's stage to a laid-out diagram.
+//! Applies a scene's stage to a diagram: its omissions before the layout, and its emphasis after it.
 
 use std::rc::Rc;
 
@@ -10,6 +10,16 @@ use yew::prelude::*;
 
 use super::CanvasProps;
 use crate::platform::deferred;
+
+/// Returns the items and handles that the stage leaves of a board.
+#[hook]
+pub fn use_stage_board(board: Rc<Board>, emphasis: Option<Rc<Emphasis>>) -> Rc<Board> {
+    let shown = use_memo((board.clone(), emphasis), |(board, emphasis)| {
+        let stage = &emphasis.as_ref()?.stage;
+        deferred::SCENE.run(|| Rc::new(board.for_stage(stage)))
+    });
+    (*shown).clone().unwrap_or(board)
+}
 
 /// Returns the scene to draw, and scrolls `frame` to the stage's parts. `visible_h` is in layout units.
 /// `pane_scale` is the factor of `zoom` that changes when a fixed layout is resized.
