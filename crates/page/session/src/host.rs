@@ -69,6 +69,8 @@ pub(crate) struct RunState {
     pub workspace: Workspace,
     /// Whether the run may have stored files, for which the terminal's commands wait.
     expects_files: bool,
+    /// The wall-clock time at the end of the time slice in which a scene's run opened.
+    opened_ms: Option<f64>,
     browser: Browser,
     requests: RecentRequests,
     pub terminals: Terminals,

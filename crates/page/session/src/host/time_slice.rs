@@ -12,6 +12,8 @@ use crate::view::REFRESH_MS;
 const PAUSE_MS: f64 = 12.0;
 /// Maximum milliseconds to sleep while the cluster is idle. Any command wakes the host earlier.
 const IDLE_MS_MAX: f64 = 200.0;
+/// Maximum milliseconds that the next scene's preloading waits for the page to draw this one.
+const FIRST_PICTURE_MS_MAX: f64 = 300.0;
 
 impl Host {
     /// Runs the simulation for one time slice and queues the resulting messages.
@@ -64,10 +66,23 @@ impl Host {
         let is_testing = self.resilience.advance(clock, &mut self.out);
         let is_checking =
             self.state.tutorial.advance_check(&self.state.workspace, clock, &mut self.out);
-        let step = self.state.scene.as_ref().map(ScenePlayer::address);
-        let is_preloading =
-            step.is_some_and(|step| self.lecture.preload_after(step, clock, &mut self.out));
+        let is_preloading = self.preload_next_scene(clock);
         is_testing || is_checking || is_preloading
+    }
+
+    /// Works on the scene that follows the open one. Returns whether more is ready.
+    fn preload_next_scene(&mut self, clock: &dyn Fn() -> f64) -> bool {
+        let Some(open) = self.state.scene.as_ref().map(ScenePlayer::address) else { return false };
+
+        // A frame leaves when its time slice ends, so it would wait for the next scene's download and
+        // its new cluster. Acknowledgments can't be the only signal, because a playing scene always has
+        // a frame in flight.
+        let wall = clock();
+        let opened_ms = *self.state.opened_ms.get_or_insert(wall);
+        if wall - opened_ms < FIRST_PICTURE_MS_MAX && self.view.is_frame_in_flight() {
+            return false;
+        }
+        self.lecture.preload_after(open, clock, &mut self.out)
     }
 
     /// Advances whichever clusters have work to do, and sends the updates that are due.

@@ -60,7 +60,7 @@ impl Lecture {
 
 #[cfg(test)]
 mod tests {
-    use protocol::{Command, Message, SceneCommand, SceneMessage, Start};
+    use protocol::{Command, Message, SceneCommand, SceneMessage, Start, Subscription, View};
 
     use super::*;
     use crate::{Host, Next};
@@ -88,5 +88,35 @@ mod tests {
         host.handle(Command::Scene(next), &|| 0.0, &|| 0.0);
         assert!(host.lecture.preloaded.is_none());
         assert!(matches!(host.take()[0], Message::Ready { .. }));
+    }
+
+    /// Opens the first scene for a lecturer, and returns once its first frame has been sent.
+    fn host_with_first_frame() -> Host {
+        let mut host = Host::default();
+        for command in [
+            Command::Boot { start: Start::Share("#scene/1".into()) },
+            Command::Subscribe(vec![Subscription::new(View::Cluster, None)]),
+            Command::Scene(SceneCommand::Preload),
+        ] {
+            host.handle(command, &|| 0.0, &|| 0.0);
+        }
+        while host.slice(&|| 0.0) == Next::Now {}
+
+        assert!(host.take().iter().any(|message| matches!(message, Message::Frame(_))));
+        host
+    }
+
+    #[test]
+    fn a_scenes_first_frame_doesnt_wait_for_the_next_scene() {
+        let mut host = host_with_first_frame();
+        assert_eq!(host.lecture.library.downloaded_count(), 1);
+        assert_ne!(host.slice(&|| 0.0), Next::Never);
+    }
+
+    #[test]
+    fn a_page_that_acknowledges_no_frame_still_gets_the_next_scene() {
+        let mut host = host_with_first_frame();
+        host.slice(&|| 1_000.0);
+        assert!(host.lecture.preloaded.is_some());
     }
 }
