@@ -1,10 +1,10 @@
 // @ts-check
 // node stills.js BINDINGS RENDERER OUT [--images] [--shard 1/2] [SCENE...]
 // Writes the files that the site shows without the simulator to OUT: the guide's pages, and the previews of scenes and lessons.
-// --images adds the images of embedded diagrams and lessons. --shard does a share of the work, and a scene's name only that scene's.
+// --images adds the images of embedded diagrams and lessons. --shard does a share of the work, and a scene's name, or `guide/` and a story's, only that one's.
 // BINDINGS has the unsplit worker, which plays the clusters. RENDERER has the `stills` binary and the data files.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
@@ -58,7 +58,8 @@ Object.assign(globalThis, { stillsHost });
 
 const bindings = await import(pathToFileURL(join(rendererDir, "stills.js")).href);
 bindings.initSync({ module: readFileSync(join(rendererDir, "stills_bg.wasm")) });
-const renderer = new bindings.Renderer();
+const stories = readdirSync(join(rendererDir, "data/guide")).sort();
+const renderer = new bindings.Renderer(stories);
 
 /** Replaces the worker, so that no file depends on those before it. */
 function startWorker() {
@@ -72,6 +73,12 @@ function startWorker() {
 function renderScene(index) {
   startWorker();
   renderer.scene(index);
+}
+
+/** @param {number} index */
+function renderStory(index) {
+  startWorker();
+  renderer.story(index);
 }
 
 /**
@@ -92,6 +99,9 @@ function renderImage(name, start, durationMs, view) {
 const jobs = [["the shared files", () => renderer.shared()]];
 for (const [index, name] of bindings.scenes().entries()) {
   jobs.push([name, () => renderScene(index)]);
+}
+for (const [index, name] of stories.entries()) {
+  jobs.push([`guide/${name}`, () => renderStory(index)]);
 }
 for (const name of bindings.lessonNames()) {
   jobs.push([`the text of lesson ${name}`, () => renderer.lesson(name)]);

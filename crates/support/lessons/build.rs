@@ -31,5 +31,6 @@ fn main() -> io::Result<()> {
     fs::write(out_dir.join("lessons.rs"), format!("&{lessons:?}"))?;
     fs::write(out_dir.join("cards.yaml"), checkout.cards())?;
     fs::write(out_dir.join("scenes.rs"), format!("&{:?}", checkout.scenes()))?;
+    fs::write(out_dir.join("stories.rs"), format!("&{:?}", checkout.stories()))?;
     fs::write(out_dir.join("scene-cards.txt"), checkout.scene_cards())
 }

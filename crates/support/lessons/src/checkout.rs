@@ -81,6 +81,12 @@ impl Checkout {
         paths(&self.content.join("lecture"), "yaml").iter().map(|path| read(path)).collect()
     }
 
+    /// Returns the name and text of each of the guide's stories, in the order of their names.
+    pub fn stories(&self) -> Vec<(String, String)> {
+        let paths = paths(&self.content.join("guide"), "yaml");
+        paths.iter().map(|path| (stem(path), read(path))).collect()
+    }
+
     /// Returns the card of each scene, one per line.
     pub fn scene_cards(&self) -> String {
         let mut cards = String::new();

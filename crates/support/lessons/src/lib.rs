@@ -1,6 +1,7 @@
 //! The built-in lessons: the files in `content/lessons` and `content/incidents`, and their archived
 //! editions in `content/archive`. The exam tasks in `content/exam` and the scenes in `content/lecture`
-//! are served the same way.
+//! are served the same way. The guide's stories in `content/guide` are only for the site's build and for
+//! tests, because a story's page gives the worker its file.
 //!
 //! `cargo xtask archive` archives the editions that a release ships. A lesson that has changed since
 //! has the next number, however often it changes. Only earlier editions have a name here, such as
@@ -51,6 +52,12 @@ mod source {
         SCENES.get(index).map(|text| (*text).to_owned())
     }
 
+    /// Returns the name and text of each file in `content/guide`, in the order of their names.
+    pub fn stories() -> Vec<(String, String)> {
+        const STORIES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/stories.rs"));
+        STORIES.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect()
+    }
+
     /// Returns every lesson's name (its file name without the extension) and text.
     pub fn all() -> &'static [(&'static str, &'static str)] {
         LESSONS
@@ -87,6 +94,11 @@ mod source {
     pub fn scene(index: usize) -> Option<String> {
         static SCENES: LazyLock<Vec<String>> = LazyLock::new(|| CHECKOUT.scenes());
         SCENES.get(index).cloned()
+    }
+
+    /// Returns the name and text of each file in `content/guide`, in the order of their names.
+    pub fn stories() -> Vec<(String, String)> {
+        CHECKOUT.stories()
     }
 
     /// Returns every lesson's name (its file name without the extension) and text.

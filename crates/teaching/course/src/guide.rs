@@ -7,13 +7,16 @@
 mod chapter;
 mod contents;
 mod exercises;
+mod goal;
 mod html;
 mod lesson_text;
 mod own_scenes;
+mod story;
 #[cfg(test)]
 mod tests;
 
 use base::xml::escape;
+use diagram::Size;
 use diagram::still::{NARROW, SceneStills, Still, WIDE, symbols};
 use i18n::{Message, msg, t};
 use protocol::SCENES;
@@ -25,6 +28,9 @@ pub use own_scenes::{CourseGuide, OWN_FOLDER, course_guide, scene_texts};
 
 /// The index of the built-in scene that illustrates the contents page.
 pub const COVER: usize = 14;
+
+/// The name of the story that opens the built-in guide.
+const OPENING_STORY: &str = "story";
 
 /// The built-in guide's sections in a beginner's order, with the numbers of their scenes.
 const SECTIONS: [(Message, &[usize]); 5] = [
@@ -38,7 +44,7 @@ const SECTIONS: [(Message, &[usize]); 5] = [
 /// The live figure is a frame, which has the policy of the playground.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
     style-src-attr 'unsafe-inline'; img-src 'self' data:; font-src 'self'; frame-src 'self'; \
-    base-uri 'none'; form-action 'none'";
+    connect-src 'self'; base-uri 'none'; form-action 'none'";
 
 /// Scenes in reading order.
 pub struct Guide<'a> {
@@ -58,7 +64,8 @@ struct Entry<'a> {
     name: String,
     /// The heading above it on the contents page. May be empty.
     section: &'a str,
-    /// What follows `#scene/` in the scene's address, unless the scene is too large for a link.
+    /// What follows `#scene/` in the scene's address, unless the scene is too large for a link. A
+    /// story has none, because its page downloads [its link](Guide::story_link).
     address: Option<String>,
     /// The name of the built-in lesson that it leads to.
     lesson: Option<&'a str>,
@@ -75,7 +82,8 @@ struct Document<'a> {
 }
 
 impl<'a> Guide<'a> {
-    /// Creates "How Kubernetes works" from the built-in scenes, in the order of [`SCENES`].
+    /// Creates "How Kubernetes works" from the built-in scenes, in the order of [`SCENES`], followed
+    /// by the stories of `content/guide`. A story takes the place of the scene with its name.
     pub fn built_in(scenes: &'a [Scene]) -> Guide<'a> {
         let mut entries = Vec::new();
         for (section, numbers) in SECTIONS {
@@ -92,6 +100,19 @@ impl<'a> Guide<'a> {
             }
         }
 
+        for (index, scene) in scenes.iter().enumerate().skip(SCENES.len()) {
+            let name = scene.scenario.name.to_string();
+            let lesson = Some(scene.chapter.lesson.as_str()).filter(|name| !name.is_empty());
+            let section = SECTIONS[0].0.text();
+            let story = Entry { scene, index, name, section, address: None, lesson };
+
+            match entries.iter_mut().find(|entry| entry.name == story.name) {
+                Some(entry) => *entry = Entry { section: entry.section, ..story },
+                None if story.name == OPENING_STORY => entries.insert(0, story),
+                None => entries.insert(SECTIONS[0].1.len(), story),
+            }
+        }
+
         Guide {
             title: t!("course-guide-title").into(),
             description: t!("course-guide-description", count = entries.len()),
@@ -103,7 +124,24 @@ impl<'a> Guide<'a> {
     /// Returns the path in the site and the HTML of the chapter of the scene with this index.
     pub fn chapter(&self, index: usize, stills: &SceneStills) -> (String, String) {
         let position = self.entries.iter().position(|entry| entry.index == index);
-        chapter::page(self, position.expect("every scene has a chapter"), stills)
+        let position = position.expect("the scene has a chapter");
+        if self.entries[position].scene.outline.is_story {
+            return story::page(self, position, stills);
+        }
+        chapter::page(self, position, stills)
+    }
+
+    /// Returns whether the scene with this index has a chapter, instead of a story in its place.
+    pub fn has_chapter(&self, index: usize) -> bool {
+        self.entries.iter().any(|entry| entry.index == index)
+    }
+
+    /// Returns the path in the site and the text of the file that a story's page downloads to play
+    /// it. Returns `None` if the scene with this index is no story, or is too large for a link.
+    pub fn story_link(&self, index: usize) -> Option<(String, String)> {
+        let entry = self.entries.iter().find(|entry| entry.index == index)?;
+        let file = story::LinkFile::of(entry.scene)?;
+        Some((format!("{}{}/{}", self.folder, entry.name, file.name), file.address))
     }
 
     /// Returns the path in the site and the HTML of the contents page, with a picture from `cover`.
@@ -171,10 +209,14 @@ fn root_from(folder: &str) -> String {
 
 /// Renders both layouts of a still as one image. The style sheet shows the layout that fits.
 fn picture(still: &Still) -> String {
+    picture_in_panes(still, WIDE, NARROW)
+}
+
+fn picture_in_panes(still: &Still, wide: Size, narrow: Size) -> String {
     format!(
         r#"<div class="layouts" role="img" aria-label="{}"><div class="wide-layout" aria-hidden="true">{}</div><div class="narrow-layout" aria-hidden="true">{}</div></div>"#,
         escape(&still.description()),
-        still.html(WIDE),
-        still.html(NARROW),
+        still.html(wide),
+        still.html(narrow),
     )
 }

@@ -50,6 +50,9 @@ pub fn visits() -> BTreeMap<String, Visit> {
     for scene in scenes() {
         visits.extend(scene.keys.map(|key| (key, scene_visit(&scene.text))));
     }
+    for (name, text) in lessons::stories() {
+        visits.insert(format!("scene/guide-{name}"), scene_visit(&text));
+    }
     visits
 }
 

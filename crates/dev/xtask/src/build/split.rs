@@ -17,7 +17,7 @@ use super::{Files, order, page_modules};
 use crate::process;
 
 /// The folders with the scripts that profile and compress, and with their other inputs.
-const SCRIPT_INPUTS: [&str; 3] = ["web/tools", "web/loader", "content/examples"];
+const SCRIPT_INPUTS: [&str; 4] = ["web/tools", "web/loader", "content/examples", "content/guide"];
 
 /// Returns the path of the last release build's `worker.json`. The site has it inside a script.
 pub fn worker_manifest() -> PathBuf {

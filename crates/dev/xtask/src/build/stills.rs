@@ -37,14 +37,16 @@ pub fn build(mode: Mode, pack: Pack) -> Result<Stills> {
 }
 
 /// Returns what the start script needs to find the previews among a site's files: their hash, and
-/// the names of the scenes and lessons. Returns null if there are none.
+/// the names of the scenes and lessons. It also has the end of each story's link. Returns null if there are none.
 pub fn manifest(files: &Files) -> Value {
     let manifest = files.iter().find_map(|(path, content)| {
         let hash = path.strip_prefix("stills/scenes.")?.strip_suffix(".json")?;
         let scenes: Value = serde_json::from_slice(content).ok()?;
         let lessons =
             files.keys().filter_map(|path| path.strip_prefix("stills/lesson-")?.split('.').next());
-        Some(json!({"hash": hash, "scenes": scenes, "lessons": Vec::from_iter(lessons)}))
+        let stories = files.get(&format!("stills/stories.{hash}.json"));
+        let stories = stories.and_then(|content| serde_json::from_slice::<Value>(content).ok());
+        Some(json!({"hash": hash, "scenes": scenes, "lessons": Vec::from_iter(lessons), "stories": stories}))
     });
     manifest.unwrap_or_default()
 }
@@ -52,6 +54,8 @@ pub fn manifest(files: &Files) -> Value {
 fn render(mode: Mode, out: &Path) -> Result<()> {
     let renderer = super::node_package(mode, "stills")?;
     let (_, bindings) = binaries::output_dirs(mode);
+    let stories = lessons::stories().into_iter().map(|(name, text)| (name, text.into_bytes()));
+    write_dir(&stories.collect(), &renderer.join("data/guide"))?;
 
     let mut inputs: Vec<_> = read_dir(&renderer.join("data"))?.into_values().collect();
     for path in

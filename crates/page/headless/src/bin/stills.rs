@@ -9,9 +9,11 @@ use std::rc::Rc;
 use course::guide::{self, Guide};
 use diagram::still::{self, PHONE, PROJECTOR, SceneStills, Simulator, Viewer};
 use diagram::{Board, STYLE, Size, svg, whole};
-use protocol::{Command, Message, PredictionRole, ROWS, SCENES, SceneOutline, View, ViewFrame};
+use protocol::{
+    Command, FIRST_OWN_SCENE, Message, PredictionRole, ROWS, SCENES, SceneOutline, View, ViewFrame,
+};
 use scenario::{Scenario, Scene, catalog};
-use serde_json::json;
+use serde_json::{Value, json};
 use serde_wasm_bindgen::{Error, from_value, to_value};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
@@ -19,6 +21,8 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 const EMBED_SIZE: Size = Size { w: 720.0, h: 324.0 };
 /// The same for an embedded scene.
 const EMBED_SCENE_SIZE: Size = Size { w: 720.0, h: 384.0 };
+/// How many of its last characters identify a story's link.
+const LINK_END_CHARS: usize = 16;
 
 fn main() {}
 
@@ -56,14 +60,15 @@ impl Simulator for Worker {
 /// Writes the files, each at its path in the site.
 #[wasm_bindgen]
 pub struct Renderer {
+    /// The lecture's scenes, followed by the guide's stories.
     scenes: Vec<Scene>,
 }
 
 #[wasm_bindgen]
 impl Renderer {
-    /// Reads the data files and the scenes.
+    /// Reads the data files and the scenes. `stories` has the names of the guide's stories.
     #[wasm_bindgen(constructor)]
-    pub fn new() -> Result<Renderer, String> {
+    pub fn new(stories: Vec<String>) -> Result<Renderer, String> {
         assets::fetch_with(read_data);
         lessons::fetch_with(read_data);
         assets::provide(&read_data("startup.txt").ok_or("the startup data is missing")?)?;
@@ -73,14 +78,45 @@ impl Renderer {
             let text = lessons::scene(index).unwrap_or_default();
             scenes.push(Scene::parse(&text).map_err(|error| format!("scene {name}: {error}"))?);
         }
+        for name in stories {
+            let text = read_data(&format!("guide/{name}")).unwrap_or_default();
+            scenes.push(Scene::parse(&text).map_err(|error| format!("story {name}: {error}"))?);
+        }
         Ok(Renderer { scenes })
     }
 
     /// Writes the files that all scenes share.
     pub fn shared(&self) {
         write_file("stills/scenes.json", &json!(SCENES).to_string());
+        write_file("stills/stories.json", &self.link_ends().to_string());
         write_file("stills/style.css", &still::style());
         write_file("guide/stills.css", &still::style());
+    }
+
+    /// Returns the end of each story's link by the story's name, so that the loader recognizes it.
+    fn link_ends(&self) -> Value {
+        let ends = self.scenes[SCENES.len()..].iter().filter_map(|scene| {
+            let link = scene.link()?;
+            Some((scene.scenario.name.to_string(), link[link.len() - LINK_END_CHARS..].to_owned()))
+        });
+        Value::from_iter(ends)
+    }
+
+    /// Plays the story with this index among the stories, and writes its page and its link.
+    pub fn story(&self, index: usize) -> Result<(), String> {
+        let index = SCENES.len() + index;
+        let scene = &self.scenes[index];
+        let mut worker = Worker;
+        let mut viewer = Viewer::new(&mut worker);
+        viewer.send(Command::UseScenes(vec![scene.text.to_string()]))?;
+        let stills = viewer.play(FIRST_OWN_SCENE, &scene.outline, false)?;
+
+        let guide = Guide::built_in(&self.scenes);
+        let link = guide.story_link(index).ok_or("it's too large for a link, or has no goals")?;
+        for (path, text) in [guide.chapter(index, &stills), link] {
+            write_file(&path, &text);
+        }
+        Ok(())
     }
 
     /// Plays a scene, and writes its previews, its chapter and the image of its embedded figure.
@@ -94,8 +130,10 @@ impl Renderer {
         }
 
         let guide = Guide::built_in(&self.scenes);
-        let (path, page) = guide.chapter(index, &stills);
-        write_file(&path, &page);
+        if guide.has_chapter(index) {
+            let (path, page) = guide.chapter(index, &stills);
+            write_file(&path, &page);
+        }
         if index == guide::COVER {
             let (path, page) = guide.contents(Some(&stills));
             write_file(&path, &page);

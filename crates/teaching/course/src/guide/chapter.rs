@@ -6,7 +6,7 @@ use i18n::t;
 use protocol::{PredictionRole, SCENE, SCENE_CLUSTER, SceneAddress};
 use scenario::Scene;
 
-use super::html::{blocks, link};
+use super::html::{blocks, link, listing};
 use super::{Document, Entry, Guide, exercises, picture, root_from};
 
 /// The text for one stage.
@@ -43,64 +43,88 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
 </main>"#,
         guide_title = escape(&guide.title),
         contents = t!("course-guide-contents"),
-        links = scene_links(entry, &root, &passages[0]),
+        links = playground_link(entry, &root, &passages[0]),
         class = if entry.address.is_some() { "chapter has-cluster" } else { "chapter" },
         place = t!("course-guide-position", number = position + 1, count = guide.entries.len()),
         title = escape(&chapter.title),
-        figure = live_figure(entry, &passages[0]),
+        figure = scene_figure(entry, &passages[0]),
         answers = exercises::printed_answers(entry.scene),
-        onward = onward(guide, position, &root, &passages[passages.len() - 1]),
+        onward = onward(
+            guide,
+            position,
+            &root,
+            &scene_links(entry, &root, &passages[passages.len() - 1])
+        ),
     );
     let title = format!("{} · {}", chapter.title, guide.title);
     Document { folder: &folder, title: &title, description: &entry.summary(), body: &body }.finish()
 }
 
-/// Returns the stages that have a passage or the prediction. If none has a passage, returns every
-/// stage with its sentence, so there is always at least one.
+/// Returns the stages that have a text, of which there is at least one.
 fn passages<'a>(scene: &Scene, stills: &'a SceneStills) -> Vec<Passage<'a>> {
+    let mut passages = Vec::new();
+    let stages = scene.stages(0).zip(&stills.stages);
+    for (((address, _), still), html) in stages.zip(stage_texts(scene)) {
+        passages.extend(html.map(|html| Passage { address, html, still }));
+    }
+    passages
+}
+
+/// Renders the text of each stage that has a passage, a listing or the prediction. If none has a
+/// passage, every stage has its sentence instead.
+pub(super) fn stage_texts(scene: &Scene) -> Vec<Option<String>> {
     let has_passages = scene.steps.iter().any(|step| !step.passage.is_empty());
     let mut prediction = exercises::prediction(&scene.outline);
-    let mut passages = Vec::new();
+    let mut texts = Vec::new();
 
-    for (index, (address, stage)) in scene.stages(0).enumerate() {
+    for (index, (_, stage)) in scene.stages(0).enumerate() {
+        let step = &scene.steps[index];
         let asks = stage.prediction == Some(PredictionRole::Ask);
         let mut html = if has_passages || asks {
             blocks(&scene.passage(index))
         } else {
             format!("<p>{}</p>", sentence_html(stage))
         };
+        html.extend(step.listing.as_ref().map(listing));
         if asks {
             html += &std::mem::take(&mut prediction);
         }
 
-        if asks || !has_passages || !scene.steps[index].passage.is_empty() {
-            passages.push(Passage { address, html, still: &stills.stages[index] });
-        }
+        let has_text = asks || !step.passage.is_empty() || !html.is_empty();
+        texts.push(has_text.then_some(html));
     }
 
     // A question that no stage asks comes last.
-    if let Some(last) = passages.last_mut() {
-        last.html += &prediction;
+    if let Some(last) = texts.iter_mut().flatten().last() {
+        *last += &prediction;
     }
-    passages
+    texts
+}
+
+/// Returns the step and the stage as an address has them, such as `2/3`.
+pub(super) fn stage_name(address: SceneAddress) -> String {
+    format!("{}/{}", address.step + 1, address.stage + 1)
+}
+
+/// Renders a still's picture above its command.
+pub(super) fn plate(picture: &str, still: &Still) -> String {
+    format!(r#"<figure class="plate">{picture}{}</figure>"#, still.command_html())
 }
 
 fn task<'a>(scene: &Scene, stills: &'a SceneStills) -> Option<Passage<'a>> {
     let task = scene.chapter.task.as_ref()?;
     let (address, _) = scene.stages(0).nth(task.stage)?;
     let still = stills.task.as_ref().unwrap_or(&stills.stages[task.stage]);
-    Some(Passage { address, html: exercises::task(task), still })
+    Some(Passage { address, html: exercises::task(scene, task), still })
 }
 
 impl Passage<'_> {
-    /// Returns the step and the stage as an address has them, such as `2/3`.
     fn stage(&self) -> String {
-        format!("{}/{}", self.address.step + 1, self.address.stage + 1)
+        stage_name(self.address)
     }
 
     fn plate(&self) -> String {
-        let command = self.still.command_html();
-        format!(r#"<figure class="plate">{}{command}</figure>"#, picture(self.still))
+        plate(&picture(self.still), self.still)
     }
 
     fn render(&self, class: &str) -> String {
@@ -113,52 +137,66 @@ impl Passage<'_> {
     }
 }
 
-/// Renders the links that open the scene in Present mode, and its cluster in the playground.
-fn scene_links(entry: &Entry<'_>, root: &str, first: &Passage<'_>) -> String {
+/// Renders the masthead's link that opens the figure's cluster in the playground.
+fn playground_link(entry: &Entry<'_>, root: &str, first: &Passage<'_>) -> String {
     let Some(address) = entry.address.as_deref().map(escape) else { return String::new() };
 
     format!(
-        r#"<nav aria-label="{label}"><a href="{root}{SCENE}{address}">{present}</a><a class="to-playground" href="{root}{SCENE_CLUSTER}{address}/{stage}"><span class="long-label">{long}</span><span class="short-label">{short}</span></a></nav>"#,
+        r#"<nav aria-label="{label}"><a class="to-playground" href="{root}{SCENE_CLUSTER}{address}/{stage}"><span class="long-label">{long}</span><span class="short-label">{short}</span></a></nav>"#,
         label = t!("course-guide-scene"),
-        present = t!("course-guide-present"),
         stage = first.stage(),
         long = t!("course-guide-playground"),
         short = t!("course-guide-playground-short"),
     )
 }
 
-/// Renders the figure that stays in view, with the messages that the script shows in it.
-fn live_figure(entry: &Entry<'_>, first: &Passage<'_>) -> String {
+/// Renders the closing links that open the scene's cluster in the playground, and the scene in Present mode.
+fn scene_links(entry: &Entry<'_>, root: &str, last: &Passage<'_>) -> String {
     let Some(address) = entry.address.as_deref().map(escape) else { return String::new() };
 
+    // On a phone, scrolling up to the masthead's link would return the figure to the first passage.
     format!(
-        r#"<section id="figure" tabindex="-1" aria-label="{label}"><orrery-cluster bare scene="{address}" stage="{stage}">{plate}</orrery-cluster>
-<p id="figure-status" role="status" data-loading="{loading}" data-failed="{failed}" data-solved="{solved}"></p><progress aria-label="{loading}" value="0"></progress><button type="button" id="to-text" class="skip-link">{back}</button></section>"#,
+        r#"<a class="to-playground" href="{root}{SCENE_CLUSTER}{address}/{stage}">{playground}</a><a href="{root}{SCENE}{address}">{present}</a>"#,
+        stage = last.stage(),
+        playground = t!("course-guide-playground"),
+        present = t!("course-guide-present"),
+    )
+}
+
+fn scene_figure(entry: &Entry<'_>, first: &Passage<'_>) -> String {
+    let Some(address) = entry.address.as_deref().map(escape) else { return String::new() };
+    live_figure(&format!(r#"scene="{address}" stage="{}""#, first.stage()), &first.plate())
+}
+
+/// Renders the figure that stays in view, with its controls and the messages that the script shows
+/// in it. `attributes` are those of the element that plays the scene.
+pub(super) fn live_figure(attributes: &str, plate: &str) -> String {
+    format!(
+        r#"<section id="figure" tabindex="-1" aria-label="{label}"><orrery-cluster bare {attributes}>{plate}</orrery-cluster>
+<div class="figure-bar"><p id="figure-status" role="status" data-loading="{loading}" data-failed="{failed}" data-solved="{solved}" data-showing="{showing}" data-catching-up="{catching_up}"></p>
+<button type="button" id="pause" data-pause="{pause}" data-play="{play}"><span>{pause}</span></button><button type="button" id="replay"><span>{replay}</span></button></div>
+<progress aria-label="{loading}" value="0"></progress><button type="button" id="to-text" class="skip-link">{back}</button></section>"#,
         label = t!("course-guide-figure"),
-        stage = first.stage(),
-        plate = first.plate(),
         loading = t!("course-guide-loading"),
         failed = t!("course-guide-failed"),
         solved = t!("course-guide-solved"),
+        showing = t!("course-guide-showing"),
+        catching_up = t!("course-guide-catching-up"),
+        pause = t!("course-guide-pause"),
+        play = t!("course-guide-play"),
+        replay = t!("course-guide-replay"),
         back = t!("course-guide-to-text"),
     )
 }
 
 /// Renders the links to the lesson, the playground, the documentation and the neighboring chapters.
-fn onward(guide: &Guide<'_>, position: usize, root: &str, last: &Passage<'_>) -> String {
+pub(super) fn onward(guide: &Guide<'_>, position: usize, root: &str, scene_links: &str) -> String {
     let entry = &guide.entries[position];
     let mut links = String::new();
     if let Some(lesson) = entry.lesson {
         links += &link(&format!("{root}#lesson/{lesson}"), t!("course-guide-lesson"));
     }
-    // On a phone, scrolling up to the masthead's link would return the figure to the first passage.
-    if let Some(address) = entry.address.as_deref().map(escape) {
-        links += &format!(
-            r#"<a class="to-playground" href="{root}{SCENE_CLUSTER}{address}/{}">{}</a>"#,
-            last.stage(),
-            t!("course-guide-playground"),
-        );
-    }
+    links += scene_links;
     if !entry.scene.outline.docs.is_empty() {
         links += &link(&entry.scene.outline.docs, t!("course-guide-docs"));
     }

@@ -3,8 +3,9 @@
 use base::xml::escape;
 use i18n::t;
 use protocol::{SceneChoice, SceneOutline, TextNode, UserAction};
-use scenario::{ReplyRole, Scene, SceneTask};
+use scenario::{Reply, ReplyRole, Scene, SceneTask};
 
+use super::goal::{replies, reply};
 use super::html::{blocks, code_block, html, sentence};
 
 /// Renders the scene's question, if it has one. Each choice opens its explanation.
@@ -39,11 +40,11 @@ fn explanation(choice: &SceneChoice) -> String {
 }
 
 /// Renders a task. The script shows its result.
-pub(super) fn task(task: &SceneTask) -> String {
+pub(super) fn task(scene: &Scene, task: &SceneTask) -> String {
     format!(
         r#"<h2 class="eyebrow">{heading}</h2>{text}<button type="button" id="to-figure" class="skip-link">{to_figure}</button>
 <div id="result" role="status"><p class="unsolved">{unsolved}</p><p class="solved-earlier">{solved_earlier}</p>
-<div class="solved"><b>{solved}</b>{success}</div></div>
+<p class="solved">{solved}</p>{replies}</div>
 {hint}{solution}<button type="button" id="reset">{reset}</button>"#,
         heading = t!("course-guide-task"),
         text = goal(task),
@@ -51,7 +52,7 @@ pub(super) fn task(task: &SceneTask) -> String {
         unsolved = t!("course-guide-unsolved"),
         solved_earlier = t!("course-guide-solved-earlier"),
         solved = t!("course-guide-solved"),
-        success = blocks(success(task)),
+        replies = replies(scene, task.stage, &task.goal),
         hint = folded(t!("course-guide-hint"), &blocks(&task.hint)),
         solution = folded(t!("course-guide-solution"), &solution(task)),
         reset = t!("course-guide-reset"),
@@ -100,7 +101,7 @@ pub(super) fn printed_answers(scene: &Scene) -> String {
 
     if let Some(task) = &scene.chapter.task {
         let heading = t!("course-guide-solution");
-        answers += &format!("<h3>{heading}</h3>{}{}", solution(task), blocks(success(task)));
+        answers += &format!("<h3>{heading}</h3>{}{}", solution(task), success(scene, task));
     }
     if answers.is_empty() {
         return answers;
@@ -111,10 +112,15 @@ pub(super) fn printed_answers(scene: &Scene) -> String {
     )
 }
 
-/// Returns the success text that has no condition.
-fn success(task: &SceneTask) -> &str {
-    let reply = task.goal.replies.iter().find(|reply| reply.when.is_none());
-    reply.filter(|reply| reply.role == ReplyRole::Success).map_or("", |reply| &reply.text)
+/// Renders the success text that has no condition, unless it needs the values of a run.
+fn success(scene: &Scene, task: &SceneTask) -> String {
+    let is_plain = |it: &&Reply| {
+        it.role == ReplyRole::Success
+            && it.when.is_none()
+            && scene.values.placeholders(&it.text).is_empty()
+    };
+    let success = task.goal.replies.iter().find(is_plain);
+    success.map(|success| reply(scene, task.stage, success, &[])).unwrap_or_default()
 }
 
 fn folded(summary: &str, html: &str) -> String {

@@ -6,6 +6,9 @@
 use base::url::is_web_url;
 use base::xml::escape;
 use protocol::{LinkTarget, TextElement, TextNode, YamlToken};
+use scenario::Listing;
+
+use crate::files::has_extension;
 
 /// Renders nodes and their descendants. A button becomes its label.
 pub fn html(nodes: &[TextNode]) -> String {
@@ -40,6 +43,36 @@ pub(super) fn code_block(code: &str) -> String {
     format!("<pre>{}</pre>", escape(code.trim_end()))
 }
 
+/// Renders one of a scene's files under its name.
+pub(super) fn listing(Listing { name, text }: &Listing) -> String {
+    let is_yaml = has_extension(name, &["yaml", "yml"]);
+    let code = if is_yaml {
+        yaml_block(&scenario::highlight_yaml(text.trim_end()))
+    } else {
+        code_block(text)
+    };
+    format!(r#"<figure class="listing"><figcaption>{}</figcaption>{code}</figure>"#, escape(name))
+}
+
+fn yaml_block(tokens: &[(YamlToken, String)]) -> String {
+    let code = tokens.iter().filter(|(token, _)| *token != YamlToken::Callout);
+    format!("<pre>{}</pre>", String::from_iter(code.map(yaml_token)).trim_end())
+}
+
+/// Renders a token with the class that the page gives it.
+pub(super) fn yaml_token((token, text): &(YamlToken, String)) -> String {
+    match token {
+        YamlToken::Plain => escape(text),
+        YamlToken::Key => span("yaml-key", text),
+        YamlToken::Comment => span("quiet", text),
+        YamlToken::Callout => span("callout", text),
+    }
+}
+
+pub(super) fn span(class: &str, text: &str) -> String {
+    format!(r#"<span class="{class}">{}</span>"#, escape(text))
+}
+
 /// Renders one node, given the HTML of its children.
 pub(super) fn node(node: &TextNode, children: String) -> String {
     match node {
@@ -72,7 +105,7 @@ pub(super) fn node(node: &TextNode, children: String) -> String {
         TextNode::Numbered(first, _) => format!(r#"<ol start="{first}">{children}</ol>"#),
         TextNode::Commands(block) => code_block(&block.script),
         TextNode::CodeBlock(code) => code_block(code),
-        TextNode::Yaml { tokens, .. } => code_block(&YamlToken::file_text(tokens)),
+        TextNode::Yaml { tokens, .. } => yaml_block(tokens),
     }
 }
 

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use base::Instant;
 use base::xml::escape;
-use protocol::{TextElement, TextNode, YamlToken};
+use protocol::{TextElement, TextNode};
 use scenario::{LessonSession, Scenario};
 
-use super::html;
+use super::html::{self, span, yaml_token};
 
 /// Inline code up to this length stays on one line.
 const UNBROKEN_CODE_MAX: usize = 20;
@@ -75,19 +75,6 @@ fn node(node: &TextNode) -> String {
 fn command(text: &str) -> String {
     let words: Vec<String> = text.split(' ').map(|word| span("word", word)).collect();
     format!("<span>{}</span>", words.join(" "))
-}
-
-fn yaml_token((token, text): &(YamlToken, String)) -> String {
-    match token {
-        YamlToken::Plain => escape(text),
-        YamlToken::Key => span("yaml-key", text),
-        YamlToken::Comment => span("quiet", text),
-        YamlToken::Callout => span("callout", text),
-    }
-}
-
-fn span(class: &str, text: &str) -> String {
-    format!(r#"<span class="{class}">{}</span>"#, escape(text))
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ pub const OWN_FOLDER: &str = protocol::COURSE_GUIDE_FOLDER;
 /// The result of [`course_guide`].
 #[derive(Default)]
 pub struct CourseGuide {
-    /// The path in the site and the HTML of each page. A course without scenes has none.
+    /// The path in the site and the text of each page and of each story's link. A course without scenes has none.
     pub pages: Vec<(String, String)>,
     /// Lines for the command line: what was left out, and where the guide is.
     pub notes: Vec<String>,
@@ -51,6 +51,7 @@ pub fn course_guide(
     let mut pages = vec![guide.contents(Some(cover))];
     pages
         .extend(played.iter().enumerate().map(|(index, (_, stills))| guide.chapter(index, stills)));
+    pages.extend((0..played.len()).filter_map(|index| guide.story_link(index)));
     notes.push(format!("The guide to the course's scenes is at {OWN_FOLDER} in the site."));
     CourseGuide { pages, notes }
 }
@@ -91,6 +92,8 @@ fn entry<'a>(scene: &'a Scene, earlier: &[Entry<'_>], notes: &mut Vec<String>) -
              split it into several scenes"
         ));
     }
+
+    let address = if scene.outline.is_story { None } else { address };
 
     let wanted = scene.chapter.lesson.as_str();
     let lesson = (!wanted.is_empty() && catalog::exists(wanted)).then_some(wanted);

@@ -61,6 +61,6 @@ fn a_scene_that_does_not_play_is_reported_once() {
 #[test]
 fn a_command_in_a_task_can_be_run() {
     let scene = Scene::built_in(protocol::SceneAddress::find("containers").unwrap()).unwrap();
-    let task = exercises::task(scene.chapter.task.as_ref().unwrap());
+    let task = exercises::task(&scene, scene.chapter.task.as_ref().unwrap());
     assert!(task.contains("ls /app/cart.txt</pre><button"), "{task}");
 }
