@@ -115,15 +115,6 @@ impl Page {
         (is_scenes && shows_output && has_begun).then_some(latest)
     }
 
-    /// Returns the exit code of a live scene's last command, if that has failed and the diagram's
-    /// summary names no problem. Such a summary would seem to contradict the error.
-    pub fn unexplained_exit_code(&self) -> Option<i32> {
-        if !self.is_scene_live() || self.board(self.view).answer.problem.is_some() {
-            return None;
-        }
-        self.terminal.tab().entries.last().filter(|entry| entry.has_failed())?.code
-    }
-
     fn emphasis(&self) -> Option<Emphasis> {
         let stage = self.emphasized_stage()?.clone();
         let output = self.stage_command().map(Entry::text).unwrap_or_default();
@@ -306,27 +297,6 @@ mod tests {
 
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl get nodes".into() });
         assert_eq!((page.stage_command(), page.present.first_improvised), (None, Some(1)));
-    }
-
-    #[test]
-    fn a_failure_replaces_the_summary_of_a_live_scene_until_the_next_command() {
-        let mut page = page();
-        page.scene_changed(SceneMessage::Ran { id: 7, line: "kubectl get pod db".into() });
-        page.terminal_changed(TerminalMessage::Printed {
-            id: 7,
-            text: "Error from server (NotFound)\n".into(),
-            mentions: Vec::new(),
-            fresh: false,
-            reads: None,
-            code: Some(1),
-        });
-        assert_eq!(page.unexplained_exit_code(), None);
-
-        Rc::make_mut(&mut page.present.lecture.scenes)[0].is_live = true;
-        assert_eq!(page.unexplained_exit_code(), Some(1));
-
-        page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl get pods".into() });
-        assert_eq!(page.unexplained_exit_code(), None);
     }
 
     #[test]

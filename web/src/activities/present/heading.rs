@@ -5,7 +5,7 @@ use protocol::{Phrase, StageOutline};
 use yew::prelude::*;
 
 use super::{choices, qr};
-use crate::page::{Bus, Page};
+use crate::page::{Bus, LiveSentence, Page};
 use crate::places::diagram::futures;
 use crate::widgets::guide_links;
 
@@ -57,15 +57,12 @@ pub fn sentence(page: &Page) -> String {
         return futures::sentence(futures);
     }
 
-    if let Some(code) = page.unexplained_exit_code() {
-        return t!("present-command-failed", code);
-    }
-
     let summary = page.board(page.view).answer.text.clone();
-    match page.present.presentation.now() {
-        Some(bookmark) => format!("{}. {summary}", bookmark.name),
-        None if page.summarizes_leftover_problem() => String::new(),
-        None => summary,
+    match (page.live_sentence(), page.present.presentation.now()) {
+        (LiveSentence::ExitCode(code), _) => t!("present-command-failed", code),
+        (_, Some(bookmark)) => format!("{}. {summary}", bookmark.name),
+        (LiveSentence::Nothing, None) => String::new(),
+        (LiveSentence::Summary, None) => summary,
     }
 }
 

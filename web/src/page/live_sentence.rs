@@ -1,4 +1,4 @@
-//! Tells whether a live scene's summary is about something that an earlier stage left behind.
+//! Decides whether the diagram's summary is the right sentence for a live scene's command.
 //!
 //! A deck's slides share one cluster, so a Pod that one slide breaks on purpose would otherwise be
 //! the sentence of every later command that gets the Cluster diagram.
@@ -10,11 +10,39 @@ use super::Page;
 /// How much too early a problem's start can be, because objects' timestamps have whole seconds.
 const TIMESTAMP_PRECISION: Micros = 1_000_000;
 
+/// What the heading says about a command that has no text of its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LiveSentence {
+    /// The diagram's summary.
+    Summary,
+    /// That the command has failed with this exit code, which the summary doesn't explain.
+    ExitCode(i32),
+    /// Nothing, because the summary is about an earlier stage.
+    Nothing,
+}
+
 impl Page {
+    /// Returns the sentence for the last command. Outside a live scene, that is always the summary.
+    pub fn live_sentence(&self) -> LiveSentence {
+        if !self.is_scene_live() {
+            return LiveSentence::Summary;
+        }
+
+        let is_left_over = self.summarizes_leftover_problem();
+        let names_new_problem = self.board(self.view).answer.problem.is_some() && !is_left_over;
+        let failed = self.terminal.tab().entries.last().filter(|entry| entry.has_failed());
+
+        match failed.and_then(|entry| entry.code) {
+            Some(code) if !names_new_problem => LiveSentence::ExitCode(code),
+            _ if is_left_over => LiveSentence::Nothing,
+            _ => LiveSentence::Summary,
+        }
+    }
+
     /// Returns whether the Cluster diagram's summary states a problem that began before the open
-    /// stage of a live scene, and whose objects that stage's output doesn't name.
-    pub fn summarizes_leftover_problem(&self) -> bool {
-        if !self.is_scene_live() || self.view != View::Cluster {
+    /// stage, and whose objects that stage's output doesn't name.
+    fn summarizes_leftover_problem(&self) -> bool {
+        if self.view != View::Cluster {
             return false;
         }
         let Some(command) = self.stage_command() else { return false };
@@ -42,12 +70,15 @@ mod tests {
     };
 
     use super::*;
+    use crate::page::terminal::screen::TerminalAction;
 
     const POD: &str = "pod/default/web";
+    const SERVICE: &str = "service/default/web";
     const STAGE_START: Micros = 10_000_000;
 
-    /// Opens a live scene whose output names one object, while the Pod has a problem.
-    fn page(since: Micros, named: &str) -> Page {
+    /// Opens a live scene whose command names one object and exits with `code`. The Pod has had a
+    /// problem since the given time, if any.
+    fn page(since: Option<Micros>, named: &str, code: i32) -> Page {
         let card = Some(StageCard::Output);
         let stages = vec![StageOutline { start: STAGE_START, card, ..Default::default() }];
         let steps = vec![StepOutline { stages, ..StepOutline::default() }];
@@ -64,9 +95,11 @@ mod tests {
             mentions: vec![Mention { start: 0, end: 3, key: named.into(), field: String::new() }],
             fresh: false,
             reads: None,
-            code: Some(0),
+            code: Some(code),
         });
+        page.view = View::Cluster;
 
+        let Some(since) = since else { return page };
         let problems = vec![ClusterProblem {
             id: String::new(),
             mark: StatusIcon::Failed,
@@ -82,24 +115,51 @@ mod tests {
         }];
         page.run.details.set_problems(ProblemList { total: 1, problems, ..ProblemList::default() });
 
-        page.view = View::Cluster;
         let board = Rc::make_mut(page.run.diagram_area.boards.entry(View::Cluster).or_default());
         Rc::make_mut(&mut board.answer).problem = Some(POD.into());
         page
     }
 
-    #[test]
-    fn an_earlier_stages_problem_is_left_over() {
-        assert!(page(0, "service/default/web").summarizes_leftover_problem());
+    #[track_caller]
+    fn check(since: Option<Micros>, named: &str, code: i32, want: LiveSentence) {
+        assert_eq!(page(since, named, code).live_sentence(), want);
     }
 
     #[test]
-    fn a_new_problem_isnt_left_over() {
-        assert!(!page(STAGE_START, "service/default/web").summarizes_leftover_problem());
+    fn an_earlier_stages_problem_is_left_out() {
+        check(Some(0), SERVICE, 0, LiveSentence::Nothing);
     }
 
     #[test]
-    fn a_problem_that_the_output_names_isnt_left_over() {
-        assert!(!page(0, POD).summarizes_leftover_problem());
+    fn a_new_problem_is_the_sentence() {
+        check(Some(STAGE_START), SERVICE, 0, LiveSentence::Summary);
+        check(Some(STAGE_START), SERVICE, 1, LiveSentence::Summary);
+    }
+
+    #[test]
+    fn a_problem_that_the_output_names_is_the_sentence() {
+        check(Some(0), POD, 0, LiveSentence::Summary);
+        check(Some(0), POD, 1, LiveSentence::Summary);
+    }
+
+    #[test]
+    fn a_failure_beside_an_earlier_stages_problem_has_its_exit_code() {
+        check(Some(0), SERVICE, 2, LiveSentence::ExitCode(2));
+    }
+
+    #[test]
+    fn a_failure_replaces_the_summary_until_the_next_command() {
+        let mut page = page(None, SERVICE, 1);
+        assert_eq!(page.live_sentence(), LiveSentence::ExitCode(1));
+
+        page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl get pods".into() });
+        assert_eq!(page.live_sentence(), LiveSentence::Summary);
+    }
+
+    #[test]
+    fn a_scene_that_isnt_live_keeps_its_summary() {
+        let mut page = page(None, SERVICE, 1);
+        Rc::make_mut(&mut page.present.lecture.scenes)[FIRST_OWN_SCENE].is_live = false;
+        assert_eq!(page.live_sentence(), LiveSentence::Summary);
     }
 }
