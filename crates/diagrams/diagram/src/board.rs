@@ -100,14 +100,6 @@ impl Board {
             self.choices = Rc::new(choices.clone());
         }
 
-        // Free the slots first, so that the items which replace others take their places, as the nodes
-        // of a new cluster do.
-        for op in &frame.ops {
-            if let Op::Remove(key) = op {
-                self.remove(key);
-            }
-        }
-
         let mut pulses = Vec::new();
         for op in &frame.ops {
             match op {
@@ -350,13 +342,6 @@ mod tests {
     #[test]
     fn a_new_item_takes_the_lowest_free_slot() {
         check("+a +b +c -b +d", "n1:adc n2:");
-    }
-    #[test]
-    fn a_replacement_in_the_same_frame_takes_the_freed_slot() {
-        let node = |key| Op::Upsert(Box::new(item(key, Kind::Node, None)));
-        let mut board = board(vec![node("old")]);
-        board.apply(&frame(vec![node("new"), Op::Remove("old".into())]));
-        assert_eq!(board.capacity(None, Kind::Node), 1);
     }
     #[test]
     fn a_change_keeps_the_slot() {

@@ -161,7 +161,14 @@ impl Canvas {
         }
 
         let keys: Vec<Key> = self.changed.drain(..count).collect();
-        keys.into_iter().filter_map(|key| self.take_op(key)).collect()
+        let ops = keys.into_iter().filter_map(|key| self.take_op(key));
+
+        // Removals go first, so that the items which replace others take their slots, as the nodes of
+        // a new cluster do. A key has at most one operation, so the order changes nothing else.
+        let (mut removals, others): (Vec<Op>, Vec<Op>) =
+            ops.partition(|op| matches!(op, Op::Remove(_)));
+        removals.extend(others);
+        removals
     }
 
     /// Returns the operation that brings the page's version of an item up to date, if it needs one.
@@ -295,6 +302,14 @@ mod tests {
     #[test]
     fn an_unsent_item_is_not_removed() {
         check("+a", "-a -b", "-a");
+    }
+    #[test]
+    fn removals_come_first() {
+        check("+a +b", "+c -a +d -b", "-a -b +c +d");
+    }
+    #[test]
+    fn an_item_that_is_removed_and_added_again_is_only_changed() {
+        check("+a", "-a +a=other", "+a");
     }
     #[test]
     fn a_reverted_change_is_not_sent() {
