@@ -651,6 +651,7 @@ spec:
         exactly:
           deviceClassName: gpu
 ---
+# Name: Scene
 # A prepared cluster and a few steps that show one idea on it.
 apiVersion: orrery.dev/v1
 kind: Scenario

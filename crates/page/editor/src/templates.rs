@@ -2,23 +2,28 @@
 
 use protocol::Template;
 
-/// Returns the manifests in `templates.yaml`. Each starts with a comment that describes its kind.
-/// The demo application comes last.
+/// Returns the manifests in `templates.yaml`. The demo application comes last.
 pub fn templates() -> Vec<Template> {
     let texts = assets::text("templates.yaml").split("\n---\n");
-    let read = |text: &str| {
-        let (about, text) = text.trim().strip_prefix("# ")?.split_once('\n')?;
-        let kind = text.lines().find_map(|line| line.strip_prefix("kind: "))?;
-        // A scene is a scenario with steps, and the only scenario here.
-        let kind = if kind == "Scenario" { "Scene" } else { kind };
-        Some(Template { kind: kind.into(), about: about.into(), text: format!("{text}\n") })
-    };
     let demo = Template {
         kind: "Orbit Café".into(),
         about: "A demo application with a frontend, an API and a database.".into(),
         text: assets::text("orbit-cafe.yaml").into(),
     };
     texts.filter_map(read).chain([demo]).collect()
+}
+
+/// Reads a manifest that starts with a comment that describes it. It's listed under its kind, unless
+/// a line such as `# Name: Scene` comes before that comment.
+fn read(text: &str) -> Option<Template> {
+    let text = text.trim();
+    let (name, text) = match text.strip_prefix("# Name: ") {
+        Some(named) => named.split_once('\n')?,
+        None => (text.lines().find_map(|line| line.strip_prefix("kind: "))?, text),
+    };
+
+    let (about, text) = text.strip_prefix("# ")?.split_once('\n')?;
+    Some(Template { kind: name.into(), about: about.into(), text: format!("{text}\n") })
 }
 
 #[cfg(test)]
