@@ -176,17 +176,23 @@ impl Reader<'_> {
             self.push(Action::BeginBlock(block.clone()), start);
         }
 
-        let commands = block.commands.iter().zip(presses::exclusions(&block.commands));
-        for ((command, exclusion), offset) in commands.zip(command_offsets(block)) {
-            let line = start.map(|start| start + offset);
-            if self.is_in_other_tab {
-                self.push(Action::Skip(command.clone(), SkipReason::InOtherTab), line);
-            } else if self.plan.mode == Mode::Tutorial {
-                self.push(Action::Run(command.clone()), line);
-            } else if exclusion.is_none() && self.has_press(node) {
-                self.push_press(line);
-            } else {
-                self.push(Action::Exclude(command.clone(), exclusion), line);
+        let lines = command_offsets(block).into_iter().map(|offset| Some(start? + offset));
+        let commands = block.commands.iter().cloned().zip(lines);
+        if self.is_in_other_tab {
+            for (command, line) in commands {
+                self.push(Action::Skip(command, SkipReason::InOtherTab), line);
+            }
+        } else if self.plan.mode == Mode::Tutorial {
+            for (command, line) in commands {
+                self.push(Action::Run(command), line);
+            }
+        } else {
+            for ((command, line), exclusion) in commands.zip(presses::exclusions(&block.commands)) {
+                if exclusion.is_none() && self.has_press(node) {
+                    self.push_press(line);
+                } else {
+                    self.push(Action::Exclude(command, exclusion), line);
+                }
             }
         }
         self.skip_kubectl_lines(&block.source, start, &block.script);
