@@ -125,6 +125,7 @@ summary-problem = { $symptom ->
     [NoTraffic] { problem-subject } schickt manche Anfragen an Pods, die nicht lauschen.
     [Unserved] { problem-subject } funktioniert nicht: { $title }.
     [MissingBackend] { problem-subject } leitet an ein Backend weiter, das nicht existiert.
+    [MissingBackendPort] { problem-subject } leitet an einen Port weiter, den der Backend-Service nicht hat.
     [Certificate] { problem-subject } hat kein gültiges TLS-Zertifikat.
     [CallDenied] { problem-subject } blockiert Verkehr, den die Anwendung braucht.
     [CallToWrongPort] { problem-subject } ruft einen Port auf, den der Service nicht hat.

@@ -125,6 +125,7 @@ summary-problem = { $symptom ->
     [NoTraffic] { problem-subject } sends some requests to Pods that don't listen.
     [Unserved] { problem-subject } isn't working: { $title }.
     [MissingBackend] { problem-subject } routes to a backend that doesn't exist.
+    [MissingBackendPort] { problem-subject } routes to a port that its backend Service doesn't have.
     [Certificate] { problem-subject } has no valid TLS certificate.
     [CallDenied] { problem-subject } blocks traffic that the application needs.
     [CallToWrongPort] { problem-subject } calls a port that the Service doesn't have.

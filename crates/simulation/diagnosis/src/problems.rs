@@ -138,6 +138,7 @@ pub enum Symptom {
     Unserved,
     Shadowed,
     MissingBackend,
+    MissingBackendPort,
     Certificate,
     CallDenied,
     CallToMissingService,

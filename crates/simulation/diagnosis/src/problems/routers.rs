@@ -70,6 +70,9 @@ fn router(scan: &mut Scan<'_>, object: &Object) {
 
     for finding in [missing, rejection, unserved, certificate].into_iter().flatten() {
         let (symptom, title, mark) = match &finding.cause {
+            Cause::MissingBackend { port: Some(_), .. } => {
+                (Symptom::MissingBackendPort, t!("problem-missing-backend"), StatusIcon::CrashLoop)
+            }
             Cause::MissingBackend { .. } | Cause::BackendElsewhere { .. } => {
                 (Symptom::MissingBackend, t!("problem-missing-backend"), StatusIcon::CrashLoop)
             }

@@ -88,7 +88,7 @@ spec:
         check(
             ON,
             &of("", "/", "web", 8080),
-            "Ingress shop routes to a backend that doesn't exist. …web has no port 8080.…",
+            "Ingress shop routes to a port that its backend Service doesn't have. …web has no port 8080.…",
         );
         let deaf = app("web", 8080) + &shop("", "/", "web", 80);
         check(ON, &deaf, "Service web has targetPort 8080, but its Pods don't listen there.");
