@@ -134,9 +134,10 @@ pub fn is_referenced(world: &World, subject: &Subject) -> bool {
     matches!(subject.kind, "ConfigMap" | "Secret") && pods.any(|(_, pod)| refers_to(pod, subject))
 }
 
-/// Returns whether a Pod refers to a ConfigMap or Secret.
+/// Returns whether a Pod refers to a ConfigMap or Secret. The cluster's CA certificate doesn't count,
+/// because nearly every Pod has it beside its ServiceAccount token.
 pub fn refers_to(pod: &Pod, subject: &Subject) -> bool {
-    !references::of_pod(pod, subject, &[]).is_empty()
+    subject.key.name != "kube-root-ca.crt" && !references::of_pod(pod, subject, &[]).is_empty()
 }
 
 /// Chooses the ConfigMap or Secret to show by default. Prefers user-created objects, and then those

@@ -71,8 +71,7 @@ fn projections<'a>(volume: &'a Volume, object: &Subject) -> Vec<Projection<'a>> 
         add("Secret", &secret.secret_name, &secret.items, secret.optional);
     }
     for source in volume.projected.iter().flat_map(|projected| &projected.sources) {
-        // Nearly every Pod has the cluster's CA certificate beside its ServiceAccount token.
-        if let Some(map) = source.config_map.as_ref().filter(|map| map.name != "kube-root-ca.crt") {
+        if let Some(map) = &source.config_map {
             add("ConfigMap", &map.name, &map.items, map.optional);
         }
         if let Some(secret) = &source.secret {

@@ -56,6 +56,17 @@ fn a_new_value_reaches_the_file_and_after_a_restart_the_variable() {
 }
 
 #[test]
+fn a_pod_reads_the_root_certificate_from_its_token_volume() {
+    let focus = Some("configmap/default/kube-root-ca.crt");
+    let demo = Demo::new(&["kubectl run web --image=nginx"], View::ConfigMap, focus);
+
+    let file = shown(&demo, "/var/run/secrets/kubernetes.io/serviceaccount/ca.crt");
+    assert!(file.ends_with("Up to date"), "{file}");
+    let summary = &demo.page.boards[&demo.view].answer.text;
+    assert_eq!(summary, "1 Pod uses the current values of kube-root-ca.crt.");
+}
+
+#[test]
 fn a_secret_changes_without_showing_its_values() {
     let mut demo =
         web(View::Secret, "kubectl create secret generic web --from-literal=greeting=first-secret");

@@ -124,8 +124,15 @@ fn references<'a>(claim: &Claim<'a>) -> Vec<Reference<'a>> {
                     "secret" => volume.secret.as_ref().map(|it| &it.secret_name),
                     _ => volume.config_map.as_ref().map(|it| &it.name),
                 };
+                let mut parts = volume.projected.iter().flat_map(|projected| &projected.sources);
+                let is_projected = parts.any(|part| match kind {
+                    "secret" => part.secret.as_ref().is_some_and(|it| it.name == name),
+                    _ => part.config_map.as_ref().is_some_and(|it| it.name == name),
+                });
+                let has_subject = is_projected || source.is_some_and(|source| source == name);
+
                 let is_mounted = container.volume_mounts.iter().any(|it| it.name == volume.name);
-                if !is_mounted || source.is_none_or(|source| source != name) {
+                if !is_mounted || !has_subject {
                     continue;
                 }
 
