@@ -268,5 +268,3 @@ next: |
   - [Service](https://kubernetes.io/docs/concepts/services-networking/service/)
   - [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
   - [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)
-
-  Wenn du ohne Anleitung üben möchtest, öffne **Lernen** und wähle einen Incident, in dem der Shop nicht antwortet.

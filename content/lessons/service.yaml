@@ -552,5 +552,3 @@ next: |
   - [Service](https://kubernetes.io/docs/concepts/services-networking/service/)
   - [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
   - [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)
-
-  To practice without guidance, open **Learn** and pick an incident in which the shop doesn't respond.

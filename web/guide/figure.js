@@ -1,7 +1,7 @@
 // @ts-check
 // A chapter's figure: the current passage's still until the cluster is live, and the controls in the text that act on it.
 import { QueuedTap } from "../loader/queued-tap.js";
-import { rememberSolved, wasSolved } from "./solved.js";
+import { rememberSolved, wasSolved } from "./progress.js";
 
 /** A passage that is scrolled past sooner than this isn't simulated. */
 const SETTLE_MS = 120;

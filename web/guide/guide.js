@@ -2,8 +2,8 @@
 // The script of the guide's pages. It runs before the body is parsed, so the layout and the theme never change after the first paint.
 import { ChapterFigure } from "./figure.js";
 import { keepPosition } from "./position.js";
+import { trackProgress } from "./progress.js";
 import { followReader } from "./reader.js";
-import { markSolvedChapters } from "./solved.js";
 
 const ELEMENT_URL = new URL("../embed/orrery.js", /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
 
@@ -29,8 +29,7 @@ function revealDetails({ target }) {
 
 applySavedTheme();
 addEventListener("click", revealDetails);
-// Unlike DOMContentLoaded, this also fires when Back restores the page from the browser's cache.
-addEventListener("pageshow", markSolvedChapters);
+trackProgress();
 document.documentElement.classList.add("scripted");
 
 addEventListener("DOMContentLoaded", () => {

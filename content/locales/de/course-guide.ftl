@@ -2,18 +2,17 @@
 
 course-guide-language = de
 course-guide-title = So funktioniert Kubernetes
-course-guide-description = Ein illustrierter Leitfaden in { $count } kurzen Kapiteln, für alle, die ein Terminal kennen und neu bei Kubernetes sind.
+course-guide-description = Ein illustrierter Leitfaden für alle, die neu bei Kubernetes sind. Er beginnt mit einer Geschichte von 15 Minuten, in der du einen Laden offen hältst.
 course-guide-own-description = Ein illustrierter Leitfaden zu diesem Kurs.
 course-guide-usage = Die Abbildung jedes Kapitels ist ein simulierter Cluster, der in deinem Browser läuft. Ändere ihn, mach ihn kaputt und sieh zu, was passiert. Du musst nichts installieren.
 course-guide-start = Lesen
+course-guide-path-usage = In jeder Einheit danach liest du ein Kapitel, übst in einer Lektion und reparierst einen Cluster. Die Cluster werden in deinem Browser simuliert, du musst also nichts installieren.
+course-guide-start-story = Beginne mit der Geschichte
+course-guide-continue = Fortfahren
+course-guide-done = erledigt
 course-guide-home = Playground öffnen
 course-guide-course = Kurs öffnen
 course-guide-chapters = Kapitel
-course-guide-basics = Die Grundlagen
-course-guide-application = Eine ganze Anwendung
-course-guide-workloads = Workloads betreiben
-course-guide-security = Sicherheit
-course-guide-inside = Im Inneren des Clusters
 
 course-guide-contents = Inhalt
 course-guide-position = Kapitel { $number } von { $count }
@@ -26,6 +25,8 @@ course-guide-lesson = In der Lektion üben
 course-guide-docs = Dokumentation lesen
 course-guide-previous = Vorheriges Kapitel
 course-guide-next = Nächstes Kapitel
+course-guide-next-stop = Weiter
+course-guide-stop = { $verb }: { $title }
 course-guide-end = Du bist am Ende angekommen
 
 course-guide-figure = Abbildung zum aktuellen Absatz

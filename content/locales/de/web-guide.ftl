@@ -2,9 +2,7 @@
 
 guide-label = Erste Schritte
 guide-read = Leitfaden lesen
-guide-summary = Neu bei Kubernetes? Beginne mit { $count } kurzen, illustrierten Kapiteln auf Englisch. Jedes führt zu einer Lektion.
 guide-scene-chapter = Kapitel lesen
-guide-lesson-chapter = Mehr zu diesem Thema im Leitfaden (Englisch)
 guide-start = Tour starten
 guide-position = Schritt { $number } von { $count }
 guide-skip = Überspringen

@@ -64,14 +64,13 @@ web-visit-paused = Dein eigener Cluster ist angehalten.
 web-visit-back = Zurück zu meinem Cluster
 
 web-course-title = Kurs
-web-course-tab-lessons = Lektionen
-web-course-tab-incidents = Incidents
+web-course-tab-path = Lernpfad
+web-course-completed = abgeschlossen
 web-course-next = Als Nächstes in „{ web-course-track }“
 web-course-open = Lektion öffnen
 web-course-started = Begonnen in „{ web-course-track }“
 web-course-continue = Bei Schritt { $step } fortfahren
 web-course-at-step = Schritt { $step }
-web-course-completed = Lektionen abgeschlossen
 web-course-track-progress = { $minutes ->
     [0] { $done } von { $total } erledigt
    *[other] { $done } von { $total } erledigt · noch { $minutes } Min.
@@ -87,19 +86,6 @@ web-course-track = { $track ->
     [build] Bauen und erweitern
    *[other] { $track }
 }
-web-course-track-summary = { $track ->
-    [fundamentals] Starte, konfiguriere und veröffentliche eine Anwendung.
-    [workloads] Halte Anwendungen am Laufen und führe Jobs aus.
-    [networking] Leite Traffic zu Pods und schränke ihn ein.
-    [storage] Speichere Daten dauerhaft und verwalte Konfiguration.
-    [security] Lege fest, was Benutzer und Pods dürfen.
-    [scheduling] Bestimme, wo Pods laufen, und warte Nodes.
-    [architecture] Sieh, was jede Komponente des Clusters tut.
-    [build] Führe eigenen Code aus: Anwendungen, Controller und Webhooks.
-   *[other] Weitere Lektionen.
-}
-web-course-daily = Incident des Tages
-web-course-builds-on = Baut auf den Lektionen in „{ web-course-track }“ auf.
 web-course-level = { $level ->
     [1] Leicht
     [2] Mittel
@@ -113,6 +99,16 @@ web-course-transfer = Fortschritt übertragen
 web-course-copy = Fortschrittscode kopieren
 web-course-enter = Fortschrittscode eingeben
 web-course-invalid = Dieser Fortschrittscode ist ungültig. Prüfe ihn auf Tippfehler.
+
+web-path-start = Starten
+web-path-continue = Fortfahren
+web-path-stop = { $verb }: { $title }
+web-path-progress = { $done } von { $total } erledigt · { $summary }
+web-path-next = Weiter
+web-path-next-chapter = Als Nächstes liest du das Kapitel: { $title }
+web-path-next-lesson = Als Nächstes übst du in der Lektion: { $title }
+web-path-next-incident = Als Nächstes reparierst du einen Cluster: „{ $title }“
+web-path-next-exam = Als Nächstes kommt die Übungsprüfung. { $summary }
 
 web-exam-results = Prüfungsergebnis
 web-exam-new = Neue Übungsprüfung

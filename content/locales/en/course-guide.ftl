@@ -2,18 +2,17 @@
 
 course-guide-language = en
 course-guide-title = How Kubernetes works
-course-guide-description = An illustrated guide in { $count } short chapters, for anyone who knows a terminal and is new to Kubernetes.
+course-guide-description = An illustrated guide for anyone who is new to Kubernetes. It begins with a 15-minute story in which you keep a shop open.
 course-guide-own-description = An illustrated guide to this course.
 course-guide-usage = Each chapter's figure is a simulated cluster that runs in your browser. Change it, break it and watch what happens. There is nothing to install.
 course-guide-start = Start reading
+course-guide-path-usage = In each unit after that, you read a chapter, practice in a lesson and repair a broken cluster. The clusters are simulated in your browser, so there is nothing to install.
+course-guide-start-story = Start with the story
+course-guide-continue = Continue
+course-guide-done = done
 course-guide-home = Open the playground
 course-guide-course = Open the course
 course-guide-chapters = Chapters
-course-guide-basics = The basics
-course-guide-application = A whole application
-course-guide-workloads = Running workloads
-course-guide-security = Security
-course-guide-inside = Inside the cluster
 
 course-guide-contents = Contents
 course-guide-position = Chapter { $number } of { $count }
@@ -26,6 +25,8 @@ course-guide-lesson = Practice in the lesson
 course-guide-docs = Read the documentation
 course-guide-previous = Previous chapter
 course-guide-next = Next chapter
+course-guide-next-stop = Next
+course-guide-stop = { $verb }: { $title }
 course-guide-end = You've reached the end
 
 course-guide-figure = Figure for the current passage

@@ -2,9 +2,7 @@
 
 guide-label = First steps
 guide-read = Read the guide
-guide-summary = New to Kubernetes? Start with { $count } short, illustrated chapters. Each one leads to a lesson below.
 guide-scene-chapter = Read the chapter
-guide-lesson-chapter = Read about this topic in the guide
 guide-start = Take the tour
 guide-position = Step { $number } of { $count }
 guide-skip = Skip the tour

@@ -61,14 +61,13 @@ web-visit-paused = Your own cluster is paused.
 web-visit-back = Back to my cluster
 
 web-course-title = Course
-web-course-tab-lessons = Lessons
-web-course-tab-incidents = Incidents
+web-course-tab-path = Learning path
+web-course-completed = completed
 web-course-next = Up next in { web-course-track }
 web-course-open = Open lesson
 web-course-started = In progress in { web-course-track }
 web-course-continue = Continue at step { $step }
 web-course-at-step = Step { $step }
-web-course-completed = lessons completed
 web-course-track-progress = { $minutes ->
     [0] { $done } of { $total } done
    *[other] { $done } of { $total } done · { $minutes } min left
@@ -84,19 +83,6 @@ web-course-track = { $track ->
     [build] Build and extend
    *[other] { $track }
 }
-web-course-track-summary = { $track ->
-    [fundamentals] Run, configure and expose an application.
-    [workloads] Keep applications healthy and run batch work.
-    [networking] Route traffic to Pods, and restrict it.
-    [storage] Persist data and manage configuration.
-    [security] Control what users and Pods may do.
-    [scheduling] Decide where Pods run, and maintain nodes.
-    [architecture] See what each cluster component does.
-    [build] Run your own code: applications, controllers and webhooks.
-   *[other] More lessons.
-}
-web-course-daily = Incident of the day
-web-course-builds-on = Builds on the lessons in { web-course-track }.
 web-course-level = { $level ->
     [1] Beginner
     [2] Intermediate
@@ -110,6 +96,16 @@ web-course-transfer = Transfer your progress
 web-course-copy = Copy progress code
 web-course-enter = Enter a progress code
 web-course-invalid = That progress code isn't valid. Check it for typos.
+
+web-path-start = Start
+web-path-continue = Continue
+web-path-stop = { $verb }: { $title }
+web-path-progress = { $done } of { $total } done · { $summary }
+web-path-next = Next
+web-path-next-chapter = Next, read the chapter: { $title }
+web-path-next-lesson = Next, practice in the lesson: { $title }
+web-path-next-incident = Next, repair a broken cluster: "{ $title }"
+web-path-next-exam = Next is the practice exam. { $summary }
 
 web-exam-results = Exam results
 web-exam-new = New practice exam

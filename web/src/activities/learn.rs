@@ -6,7 +6,9 @@ mod class;
 mod course;
 pub mod exam;
 mod lesson;
+mod onward;
 mod orbits;
+mod path;
 mod progress;
 mod questions;
 mod reminder;
@@ -18,7 +20,7 @@ mod tracks;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Assigned, Command, Key, LessonCard, LessonCommand, LessonState};
+use protocol::{Assigned, Command, Key, LearningPath, LessonCard, LessonCommand, LessonState};
 use yew::prelude::*;
 
 use crate::operations::{lessons, saved_exam};
@@ -28,6 +30,7 @@ use assignment::Overview;
 use class::NameForm;
 use course::Course;
 use lesson::Lesson;
+use onward::Next;
 
 /// Properties of [`Learn`].
 #[derive(Clone, PartialEq, Properties)]
@@ -38,6 +41,8 @@ pub struct LearnProps {
     pub allowed: Allowed,
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// Their order among the chapters of the guide.
+    pub path: Rc<LearningPath>,
     /// The course of this site or tab, if there is one.
     pub course: Option<Rc<protocol::Course>>,
     /// The open assignment and the last exam.
@@ -86,14 +91,15 @@ pub fn Learn(props: &LearnProps) -> Html {
             html! { <div class="body"><p>{ assignment::overview_button(&link, true) }</p></div> }
         }
         (Some(lesson), class) => html! {
-            <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={next_lesson(props, &lesson.card)} allowed={props.allowed}
+            <Lesson key={format!("{}/{}", lesson.card.name, lesson.at)} lesson={lesson.clone()} next={Next::after(&lesson.card, props)} allowed={props.allowed}
+                path={props.path.clone()} course={props.course.clone()}
                 selected={props.selected.clone()} editor_file={props.editor_file.clone()} solution={props.solution.clone()}
                 {class} submission={props.submission.clone()} is_viewing={props.is_viewing} />
         },
         // The worker hasn't sent the lessons yet.
         (None, _) if lessons.is_empty() => Html::default(),
         (None, _) => {
-            html! { <Course {lessons} own={props.course.clone()} exam_results={props.class.exam_results.clone()} is_viewing={props.is_viewing} /> }
+            html! { <Course {lessons} path={props.path.clone()} own={props.course.clone()} exam_results={props.class.exam_results.clone()} is_viewing={props.is_viewing} /> }
         }
     }
 }
@@ -105,27 +111,6 @@ fn listed_name(name: &str) -> String {
     if fragment.starts_with(protocol::FROM) { fragment } else { name.to_owned() }
 }
 
-/// Returns the lesson after `current` in the author's course, or else in the built-in one.
-fn next_lesson(props: &LearnProps, current: &LessonCard) -> Option<LessonCard> {
-    let name = listed_name(&current.name);
-    let position = |cards: &[LessonCard]| cards.iter().position(|card| card.name == name);
-    if let Some(course) = &props.course
-        && let Some(index) = position(&course.lessons)
-    {
-        return course.lessons.get(index + 1).cloned();
-    }
-    props.lessons.get(position(&props.lessons)? + 1).cloned()
-}
-
-/// Returns the title of the group that lists a lesson. Empty for a lesson that isn't built in.
-pub fn track_title(card: &LessonCard) -> String {
-    if card.incident {
-        t!("web-course-tab-incidents").into()
-    } else {
-        t!("web-course-track", track = &card.track)
-    }
-}
-
 /// Returns a click handler that sends a lesson command.
 fn send_on_click(bus: &Bus, command: LessonCommand) -> Callback<MouseEvent> {
     let send = bus.send.clone();
@@ -133,16 +118,22 @@ fn send_on_click(bus: &Bus, command: LessonCommand) -> Callback<MouseEvent> {
 }
 
 /// Renders the path from the lesson list to a lesson. An exam or an assignment has no way back.
-pub fn breadcrumb(lesson: &LessonCard, can_leave: bool, bus: &Bus) -> Html {
+pub fn breadcrumb(
+    lesson: &LessonCard,
+    path: &LearningPath,
+    course: Option<&protocol::Course>,
+    can_leave: bool,
+    bus: &Bus,
+) -> Html {
     let leave = lessons::show_list(bus);
-    let track = track_title(lesson);
+    let place = onward::place(path, course, lesson);
 
     html! {
         <nav class="breadcrumb" aria-label={t!("web-header-breadcrumb")}>
             if can_leave {
                 <button type="button" onclick={leave.clone()}>{ t!("web-header-learn") }</button>
-                if !track.is_empty() {
-                    <button type="button" class="wide" onclick={leave}>{ track }</button>
+                if let Some(place) = place {
+                    <button type="button" class="wide" onclick={leave}>{ place.label() }</button>
                 }
             }
             <h2 aria-current="page" title={lesson.title.clone()}>{ &lesson.title }</h2>

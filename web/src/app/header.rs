@@ -1,7 +1,9 @@
 //! The header: the three doors, My cluster, Share and More. In a lesson, a breadcrumb replaces the doors.
 
+use std::rc::Rc;
+
 use i18n::t;
-use protocol::{DraftSource, LessonCard};
+use protocol::{Course, DraftSource, LearningPath, LessonCard};
 use yew::prelude::*;
 
 use super::full_app_link;
@@ -20,6 +22,10 @@ pub struct HeaderProps {
     pub screen: Screen,
     /// The lesson on screen.
     pub lesson: Option<LessonCard>,
+    /// The learning path, which may have that lesson.
+    pub path: Rc<LearningPath>,
+    /// The course of this site or tab, if there is one.
+    pub course: Option<Rc<Course>>,
     /// Whether that lesson leads to others.
     pub can_leave: bool,
     /// The tutorial on screen.
@@ -48,7 +54,7 @@ pub fn Header(props: &HeaderProps) -> Html {
             } else if let Some(state) = &props.tutorial {
                 { deferred::html(|| tutorial::breadcrumb(&state.contents, &bus)) }
             } else if let Some(lesson) = &props.lesson {
-                { deferred::html(|| breadcrumb(lesson, props.can_leave, &bus)) }
+                { deferred::html(|| breadcrumb(lesson, &props.path, props.course.as_deref(), props.can_leave, &bus)) }
             } else {
                 { doors(props.screen, &bus) }
                 <span class="space"></span>

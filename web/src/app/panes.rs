@@ -70,6 +70,7 @@ pub fn header(page: &Page) -> Html {
 
     html! {
         <Header {screen} lesson={lesson.map(|lesson| lesson.card.clone())} can_leave={page.allowed().other_lessons}
+            path={page.learn.path.clone()} course={page.learn.course.clone()}
             tutorial={page.shown_tutorial().cloned()} author={page.shown_author().cloned()}
             is_viewing={page.visit.is_some()} />
     }
@@ -109,7 +110,7 @@ pub fn text(page: &Page, bus: &Bus) -> Html {
         _ => html! {
             <Learn address={page.navigation.address.clone()} allowed={page.allowed()}
                 course={page.learn.course.clone()} class={page.learn.class.clone()}
-                lessons={page.learn.lessons.clone()} lesson={activity.lesson().cloned()}
+                lessons={page.learn.lessons.clone()} path={page.learn.path.clone()} lesson={activity.lesson().cloned()}
                 selected={page.run.details.selected.clone()} editor_file={page.editor_file()} solution={page.run.solution.clone()}
                 submission={page.run.submission.clone()} is_viewing={page.visit.is_some()} />
         },

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use protocol::{Course, LessonCard};
+use protocol::{Course, LearningPath, LessonCard};
 use yew::AttrValue;
 
 use super::{Activity, ClassState, Page, Screen, Tab};
@@ -12,6 +12,8 @@ use super::{Activity, ClassState, Page, Screen, Tab};
 pub struct LearnState {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// Their order among the chapters of the guide.
+    pub path: Rc<LearningPath>,
     /// The course of this site or tab, if there is one.
     pub course: Option<Rc<Course>>,
     /// The open assignment and the last exam.

@@ -12,9 +12,10 @@ impl Page {
         self.follow_first_address(&message);
         match message {
             Message::Loaded { .. } => {}
-            Message::Ready { version, lessons, show, scene, .. } => {
+            Message::Ready { version, lessons, path, show, scene, .. } => {
                 self.simulator.version = version;
                 self.learn.lessons = Rc::new(lessons);
+                self.learn.path = Rc::new(path);
                 self.open_run(show, scene);
             }
             Message::Refused { reason } => self.run_refused(reason),

@@ -90,6 +90,7 @@ impl Page {
             self.layout = home.layout.reset();
             self.simulator.version.clone_from(&home.simulator.version);
             self.learn.lessons = home.learn.lessons.clone();
+            self.learn.path = home.learn.path.clone();
 
             let mode = (guest == Guest::Notes).then_some(Mode::Present);
             self.visit = Some(Visit { guest, mode, home });

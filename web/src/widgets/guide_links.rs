@@ -51,17 +51,6 @@ pub fn scene_chapter(scene: usize) -> Option<Html> {
     Some(html! { <a class="scene-chapter" {href}>{ t!("guide-scene-chapter") }</a> })
 }
 
-/// Renders the link to the chapter that explains the open lesson.
-pub fn lesson_chapter(lesson: &str) -> Option<Html> {
-    // A teacher's lesson can have the name of a built-in one.
-    if !location::hash().starts_with(location::LESSON) {
-        return None;
-    }
-
-    let href = chapter_address(protocol::chapter_of_lesson(lesson)?)?;
-    Some(html! { <p class="lesson-chapter"><a {href}>{ t!("guide-lesson-chapter") }</a></p> })
-}
-
 fn chapter_address(scene: usize) -> Option<String> {
     let name = SCENES.get(scene)?;
     is_available().then(|| format!("{GUIDE_FOLDER}{name}/"))

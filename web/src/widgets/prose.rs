@@ -8,6 +8,7 @@ use i18n::t;
 use protocol::{ImageSize, LinkTarget, Remedy, TextElement, TextNode, UserAction, YamlToken};
 use yew::prelude::*;
 
+use super::guide_links;
 use crate::gate::Cleared;
 use crate::gate::clipboard::copy;
 use crate::kit::icon::{self, icon};
@@ -80,6 +81,9 @@ fn ordinary_node(node: &TextNode, renderer: &dyn Renderer) -> Html {
         TextNode::Copy(text) => copy_button(text),
 
         TextNode::Link(LinkTarget::External(url), _) => external_link(url, children()),
+        TextNode::Link(LinkTarget::Guide(address), _) if guide_links::is_available() => {
+            html! { <a href={address.clone()} target="_blank">{ children() }</a> }
+        }
         TextNode::Link(..) => children(),
         TextNode::Image(LinkTarget::File(address) | LinkTarget::External(address), description) => {
             image(description, address)

@@ -5,7 +5,8 @@
 //! Cluster, and the worker sends no further frame until the page has acknowledged that one.
 
 use protocol::{
-    Download, Frame, LessonCard, Message, ProblemList, SceneAddress, Subscription, TimeMessage,
+    Download, Frame, LearningPath, LessonCard, Message, ProblemList, SceneAddress, Subscription,
+    TimeMessage,
 };
 use serde::Deserialize;
 use wasm_bindgen::JsValue;
@@ -20,6 +21,7 @@ enum EarlyMessage {
         version: String,
         seed: String,
         lessons: Vec<LessonCard>,
+        path: LearningPath,
         show: Option<Subscription>,
         scene: Option<SceneAddress>,
     },
@@ -41,8 +43,8 @@ enum EarlyMessage {
 pub fn read(value: JsValue) -> Option<Message> {
     Some(match serde_wasm_bindgen::from_value(value).ok()? {
         EarlyMessage::Loaded { build } => Message::Loaded { build },
-        EarlyMessage::Ready { version, seed, lessons, show, scene } => {
-            Message::Ready { version, seed, lessons, show, scene }
+        EarlyMessage::Ready { version, seed, lessons, path, show, scene } => {
+            Message::Ready { version, seed, lessons, path, show, scene }
         }
         EarlyMessage::Refused { reason } => Message::Refused { reason },
         EarlyMessage::Download(download) => Message::Download(download),

@@ -16,7 +16,8 @@ const OTHER_LESSON_NAMES: [(&str, &str); 4] = [
     ("service-types", "dns"),
 ];
 
-/// Returns the index in [`SCENES`] of the chapter that leads to a built-in lesson.
+/// Returns the index in [`SCENES`] of the scene that names a built-in lesson. For the chapter that
+/// comes before that lesson, see [`LearningPath`](crate::LearningPath).
 pub fn chapter_of_lesson(lesson: &str) -> Option<usize> {
     SCENES.iter().position(|chapter| {
         let other = OTHER_LESSON_NAMES.iter().find(|(name, _)| name == chapter);

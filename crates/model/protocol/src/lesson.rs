@@ -17,8 +17,8 @@ pub struct LessonCard {
     pub concepts: Vec<String>,
     /// Whether this is an incident: a broken cluster, titled with a user's complaint.
     pub incident: bool,
-    /// The ID of the lesson's track in the course. For an incident, the track that it builds on.
-    /// Empty for custom lessons.
+    /// The ID of the track that a class link assigns it with, or the title of its track in an author's
+    /// course. Empty for other custom lessons.
     pub track: String,
     /// An incident's difficulty, from 1 to 3. Otherwise 0.
     pub level: u8,

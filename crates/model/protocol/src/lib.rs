@@ -37,6 +37,7 @@ mod message;
 pub mod model;
 pub mod modules;
 pub mod output;
+mod path;
 mod problems;
 mod question;
 mod reader;
@@ -108,6 +109,7 @@ pub use message::{
     Reset, Speed, ViewFrame,
 };
 pub use model::{Listing, Model, Overflow};
+pub use path::{ExamStop, LearningPath, PathSection, PathStop, PathUnit, Place, STORY, StopKind};
 pub use problems::{ClusterProblem, Impact, ProblemList};
 pub use question::{LinkCommand, Question, Reply, Talk};
 pub use reader::{
@@ -138,4 +140,4 @@ pub use view::{Answer, Count, Help, ROWS, Row, TabPlace, View};
 /// A virtual duration, or a virtual time since the cluster started, in microseconds.
 pub type Micros = u64;
 
-i18n::catalog!("../../..", "protocol");
+i18n::catalog!("../../..", "protocol", "path");

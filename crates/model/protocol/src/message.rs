@@ -167,6 +167,8 @@ pub enum Message {
         seed: String,
         /// The built-in lessons.
         lessons: Vec<LessonCard>,
+        /// Their order among the chapters of the guide.
+        path: crate::LearningPath,
         /// The diagram to show first, if the scenario names one.
         show: Option<Subscription>,
         /// The step of the lecture that the cluster plays, if any.

@@ -181,6 +181,8 @@ pub enum ImageSize {
 pub enum LinkTarget {
     /// A Markdown file of the course, and a heading's anchor, which may be empty.
     Chapter(String, String),
+    /// A page of the built-in guide, by its address relative to the site's root.
+    Guide(String),
     /// Another file of the course.
     File(String),
     /// An `http` or `https` URL that is meant for the student's cluster, such as one on localhost.

@@ -19,6 +19,7 @@ use base::Str;
 use protocol::LessonCard;
 
 use crate::file::{Scenario, is_name};
+pub use course::path;
 pub use tasks::{Task, task, tasks};
 
 /// Returns the names of all built-in lessons and incidents.
@@ -307,14 +308,6 @@ mod tests {
         let german = lesson("self-heal.de").expect("a German translation");
         assert_eq!(cards()[0].languages, [("de".to_owned(), german.title.to_string())]);
         assert_eq!(german.manifests, lesson("self-heal").expect("a built-in lesson").manifests);
-    }
-
-    #[test]
-    fn lesson_ids_are_unique() {
-        let mut numbers: Vec<u32> = course::entries().iter().map(|entry| entry.number).collect();
-        numbers.sort();
-        numbers.dedup();
-        assert_eq!(numbers.len(), names().count());
     }
 
     #[test]

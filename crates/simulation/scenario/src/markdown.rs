@@ -28,7 +28,10 @@ pub fn guide_blocks(text: &str) -> Vec<TextNode> {
 }
 
 fn parse(mut builder: Builder<'_>) -> Vec<TextNode> {
-    let mut events = Parser::new_ext(builder.source, Options::ENABLE_TABLES).into_offset_iter();
+    let mut options = Options::ENABLE_TABLES;
+    options.set(Options::ENABLE_HEADING_ATTRIBUTES, builder.is_guide);
+
+    let mut events = Parser::new_ext(builder.source, options).into_offset_iter();
     while let Some((event, range)) = events.next() {
         builder.event(event, range, &mut events);
     }
@@ -97,9 +100,10 @@ struct Builder<'a> {
 impl<'a> Builder<'a> {
     fn event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
         match event {
-            Event::Start(Tag::Heading { .. }) => {
+            Event::Start(Tag::Heading { id, .. }) => {
+                let anchor = id.as_deref().unwrap_or_default().to_owned();
                 let children = vec![TextNode::Text(inner_text(events))];
-                self.block(TextNode::Heading { level: 1, anchor: String::new(), children });
+                self.block(TextNode::Heading { level: 1, anchor, children });
             }
             Event::Start(Tag::CodeBlock(kind)) => {
                 self.block(code_block(&kind, &inner_text(events)))
@@ -144,9 +148,9 @@ impl<'a> Builder<'a> {
     fn inline_event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
         let source = &self.source[range.clone()];
 
-        if self.is_guide
-            && let Event::Start(Tag::Link { dest_url, .. }) = &event
-            && let Some(target) = guide_target(dest_url)
+        if let Event::Start(Tag::Link { dest_url, .. }) = &event
+            && let Some(target) =
+                if self.is_guide { guide_target(dest_url) } else { chapter_target(dest_url) }
         {
             let label = self.inner_spans(events);
             self.spans.push(TextNode::Link(target, label));
@@ -283,6 +287,15 @@ fn guide_target(url: &str) -> Option<LinkTarget> {
     let name = url.strip_prefix("../")?.trim_end_matches('/');
     let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     is_name.then(|| LinkTarget::Chapter(name.to_owned(), String::new()))
+}
+
+/// Returns the target of a lesson's link to a chapter of the guide, such as `guide/debugging/#chart`.
+fn chapter_target(url: &str) -> Option<LinkTarget> {
+    let (page, anchor) = url.split_once('#').unwrap_or((url, ""));
+    let name = page.strip_prefix(protocol::GUIDE_FOLDER)?.strip_suffix('/')?;
+    let is_anchor = anchor.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
+    (is_anchor && crate::catalog::path().chapter(name).is_some())
+        .then(|| LinkTarget::Guide(url.to_owned()))
 }
 
 fn run_button(command: &str) -> TextNode {

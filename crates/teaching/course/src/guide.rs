@@ -10,6 +10,7 @@ mod exercises;
 mod goal;
 mod html;
 mod lesson_text;
+mod onward;
 mod own_scenes;
 mod story;
 #[cfg(test)]
@@ -18,28 +19,16 @@ mod tests;
 use base::xml::escape;
 use diagram::Size;
 use diagram::still::{NARROW, SceneStills, Still, WIDE, symbols};
-use i18n::{Message, msg, t};
+use i18n::t;
 use protocol::SCENES;
-use scenario::Scene;
+use scenario::{Scene, catalog};
 
 pub use html::html;
 pub use lesson_text::lesson_steps;
 pub use own_scenes::{CourseGuide, OWN_FOLDER, course_guide, scene_texts};
 
-/// The index of the built-in scene that illustrates the contents page.
+/// The index of a built-in scene that can illustrate a contents page. The site's has the story's picture.
 pub const COVER: usize = 14;
-
-/// The name of the story that opens the built-in guide.
-const OPENING_STORY: &str = "story";
-
-/// The built-in guide's sections in a beginner's order, with the numbers of their scenes.
-const SECTIONS: [(Message, &[usize]); 5] = [
-    (msg!("course-guide-basics"), &[21, 10, 22, 9, 11, 15]),
-    (msg!("course-guide-application"), &[25, 16, 17, 18, 19, 20]),
-    (msg!("course-guide-workloads"), &[23, 24, 26, 13, 12, 14]),
-    (msg!("course-guide-security"), &[27, 28]),
-    (msg!("course-guide-inside"), &[1, 2, 6, 3, 4, 7, 8, 5]),
-];
 
 /// The live figure is a frame, which has the policy of the playground.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
@@ -62,12 +51,12 @@ struct Entry<'a> {
     index: usize,
     /// The chapter's folder, which needs no escaping.
     name: String,
-    /// The heading above it on the contents page. May be empty.
+    /// The heading above it on the contents page of a course's guide. May be empty.
     section: &'a str,
     /// What follows `#scene/` in the scene's address, unless the scene is too large for a link. A
     /// story has none, because its page downloads [its link](Guide::story_link).
     address: Option<String>,
-    /// The name of the built-in lesson that it leads to.
+    /// The name of the built-in lesson that a course's chapter leads to.
     lesson: Option<&'a str>,
 }
 
@@ -84,38 +73,33 @@ struct Document<'a> {
 impl<'a> Guide<'a> {
     /// Creates "How Kubernetes works" from the built-in scenes, in the order of [`SCENES`], followed
     /// by the stories of `content/guide`. A story takes the place of the scene with its name.
+    /// The chapters have the order of the learning path.
     pub fn built_in(scenes: &'a [Scene]) -> Guide<'a> {
         let mut entries = Vec::new();
-        for (section, numbers) in SECTIONS {
-            for index in numbers.iter().map(|number| number - 1) {
-                let scene = &scenes[index];
-                entries.push(Entry {
-                    scene,
-                    index,
-                    name: SCENES[index].into(),
-                    section: section.text(),
-                    address: Some(SCENES[index].into()),
-                    lesson: Some(scene.chapter.lesson.as_str()).filter(|name| !name.is_empty()),
-                });
-            }
-        }
+        for place in catalog::path().places().filter(|place| place.stop.is_chapter()) {
+            let name = &place.stop.name;
+            let is_story = |scene: &Scene| *scene.scenario.name == **name;
+            let story = scenes[SCENES.len()..].iter().position(is_story);
+            let (index, address) = match (story, SCENES.iter().position(|scene| scene == name)) {
+                (Some(story), _) => (SCENES.len() + story, None),
+                (None, Some(index)) => (index, Some(name.clone())),
+                (None, None) => continue,
+            };
 
-        for (index, scene) in scenes.iter().enumerate().skip(SCENES.len()) {
-            let name = scene.scenario.name.to_string();
-            let lesson = Some(scene.chapter.lesson.as_str()).filter(|name| !name.is_empty());
-            let section = SECTIONS[0].0.text();
-            let story = Entry { scene, index, name, section, address: None, lesson };
-
-            match entries.iter_mut().find(|entry| entry.name == story.name) {
-                Some(entry) => *entry = Entry { section: entry.section, ..story },
-                None if story.name == OPENING_STORY => entries.insert(0, story),
-                None => entries.insert(SECTIONS[0].1.len(), story),
-            }
+            let scene = &scenes[index];
+            entries.push(Entry {
+                scene,
+                index,
+                name: name.clone(),
+                section: "",
+                address,
+                lesson: None,
+            });
         }
 
         Guide {
             title: t!("course-guide-title").into(),
-            description: t!("course-guide-description", count = entries.len()),
+            description: t!("course-guide-description").into(),
             folder: protocol::GUIDE_FOLDER,
             entries,
         }

@@ -1,4 +1,4 @@
-//! The lesson list: the course, the incidents, practice exams and the user's progress.
+//! The lesson list: the learning path, an author's course, practice exams and the user's progress.
 
 mod transfer;
 
@@ -6,16 +6,18 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{Exam, ExamResults, LECTURES, LessonCard, SCENES, SceneAddress};
+use protocol::{Exam, ExamResults, LECTURES, LearningPath, LessonCard, SceneAddress};
 use yew::prelude::*;
 
 use super::exam::{self, ExamSetup, Results, TaskBar};
+use super::path::{PathList, offered_keys};
 use super::progress;
 use super::started::{self, Started};
-use super::tracks::LessonList;
+use super::tracks::{LessonList, names};
 use crate::operations::saved_exam;
 use crate::page::Bus;
 use crate::platform::language;
+use crate::platform::window_events::use_window_event;
 use crate::widgets::{buttons, guide_links};
 use transfer::ProgressTransfer;
 
@@ -24,6 +26,8 @@ use transfer::ProgressTransfer;
 pub struct CourseProps {
     /// The available lessons.
     pub lessons: Rc<Vec<LessonCard>>,
+    /// Their order among the chapters of the guide.
+    pub path: Rc<LearningPath>,
     /// An author's course, which comes first.
     pub own: Option<Rc<protocol::Course>>,
     /// The results of the last exam.
@@ -36,17 +40,16 @@ pub struct CourseProps {
 /// A tab of the lesson list.
 #[derive(Clone, Copy, PartialEq)]
 enum CourseTab {
-    /// An author's course. Without one, this tab shows the built-in lessons.
+    /// An author's course. Without one, this tab shows the path.
     Own,
-    Lessons,
-    Incidents,
+    Path,
     Exam,
     /// The results of the last exam, which replace the whole list.
     Results,
 }
 
 thread_local! {
-    /// The open tab. It outlives the component, so that leaving an incident or exam returns to its tab.
+    /// The open tab. It outlives the component, so that leaving a lesson or an exam returns to its tab.
     static TAB: Cell<CourseTab> = Cell::new(first_tab());
 }
 
@@ -66,15 +69,26 @@ pub fn open_exam_tab() {
     TAB.set(CourseTab::Results);
 }
 
+/// Makes the lesson list open on the form for a new exam.
+pub fn open_exam_setup() {
+    TAB.set(CourseTab::Exam);
+}
+
 /// Renders the lesson list.
 #[component]
 pub fn Course(props: &CourseProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
-    let done = use_state(progress::done);
     let render = use_force_update();
+    let onchange = {
+        let render = render.clone();
+        Callback::from(move |()| render.force_update())
+    };
+    // The guide adds to the progress in another tab, or before Back restores this page from the cache.
+    let (onstorage, onshow) = (onchange.clone(), onchange.clone());
+    use_window_event("storage", move |_| onstorage.emit(()));
+    use_window_event("pageshow", move |_| onshow.emit(()));
 
-    let cards = TabCards::new(props);
-    let open = resolve_tab(&cards);
+    let open = resolve_tab(props.own.is_some());
 
     // While another cluster is being viewed, the user's own worker is paused and has no results.
     if open == CourseTab::Results
@@ -84,63 +98,53 @@ pub fn Course(props: &CourseProps) -> Html {
         return results_view(exam, props, &render);
     }
 
-    let featured = if open == CourseTab::Own { &cards.own } else { &cards.built_in };
+    let own = props.own.as_deref().filter(|_| open == CourseTab::Own);
+    let done = progress::done(&props.path);
     let started = if props.is_viewing { Vec::new() } else { started::all() };
+    let path_keys = offered_keys(props.path.places());
+    let next = match own {
+        Some(own) => next_lesson(own, &done, &started),
+        None => path_keys.iter().find(|key| !done.contains(key)).cloned(),
+    };
+
     let list = LessonList {
         bus: &bus,
         done: &done,
         started: &started,
-        next: next_lesson(featured, &done, &started),
+        next,
         is_viewing: props.is_viewing,
     };
-
+    let onexam = show_tab(CourseTab::Exam, &render).reform(|_| ());
+    let path = PathList { path: &props.path, cards: &props.lessons, list: &list, onexam };
     let tab_bar = TabBar { open, list: &list, render: &render };
-    let content = match open {
-        CourseTab::Own => {
-            list.tracks(&cards.own, props.own.as_ref().map_or(&[], |own| &own.summaries))
-        }
-        CourseTab::Lessons => list.tracks(&cards.built_in, &[]),
-        CourseTab::Incidents => incident_lists(&list, &cards.incidents),
-        CourseTab::Exam | CourseTab::Results => exam_section(&render),
+    let content = match own {
+        Some(own) => list.course_tracks(own),
+        None if open == CourseTab::Path => path.sections(),
+        None => exam_section(&render),
     };
 
     html! {
         <div class="body course">
-            if !props.is_viewing {
-                { guide_banner() }
+            if !props.is_viewing && !guide_links::is_available() {
+                { lecture_banner() }
             }
-            { list.banner(featured) }
+            { own.map_or_else(|| path.banner(), |own| list.course_banner(own)) }
             <div class="course-bar">
-                { tab_bar.view(props.own.as_deref(), &cards) }
+                { tab_bar.view(props.own.as_deref(), &path_keys) }
                 <Languages lessons={props.lessons.clone()} />
             </div>
             <div class="course-grid">{ content }</div>
             <div class="course-grid">
-                <ProgressTransfer lessons={props.lessons.clone()} done={done.clone()} />
+                <ProgressTransfer path={props.path.clone()} done={done.clone()} onimport={onchange} />
             </div>
         </div>
     }
 }
 
-/// The lessons of each tab.
-struct TabCards<'a> {
-    own: Vec<&'a LessonCard>,
-    built_in: Vec<&'a LessonCard>,
-    incidents: Vec<&'a LessonCard>,
-}
-
-impl<'a> TabCards<'a> {
-    fn new(props: &'a CourseProps) -> Self {
-        let own = props.own.iter().flat_map(|own| &own.lessons).collect();
-        let (incidents, built_in) = props.lessons.iter().partition(|card| card.incident);
-        TabCards { own, built_in, incidents }
-    }
-}
-
 /// Returns the tab to show: the chosen one, or its fallback if it has no content.
-fn resolve_tab(cards: &TabCards<'_>) -> CourseTab {
+fn resolve_tab(has_own: bool) -> CourseTab {
     match TAB.get() {
-        CourseTab::Own if cards.own.is_empty() => CourseTab::Lessons,
+        CourseTab::Own if !has_own => CourseTab::Path,
         CourseTab::Results if saved_exam::finished().is_none() => {
             // This fallback is stored, so that results that appear later don't replace the list.
             TAB.set(CourseTab::Exam);
@@ -159,16 +163,13 @@ fn show_tab(tab: CourseTab, render: &UseForceUpdateHandle) -> Callback<()> {
     })
 }
 
-/// Returns the unfinished lesson that the user left last, or else the first unfinished one.
-fn next_lesson<'a>(
-    cards: &[&'a LessonCard],
-    done: &[String],
-    started: &[Started],
-) -> Option<&'a LessonCard> {
-    let mut unfinished = cards.iter().copied().filter(|card| !done.contains(&card.name));
+/// Returns the name of the unfinished lesson of an author's course that the user left last, or else of
+/// the first unfinished one.
+fn next_lesson(course: &protocol::Course, done: &[String], started: &[Started]) -> Option<String> {
+    let mut unfinished = course.lessons.iter().filter(|card| !done.contains(&card.name));
     let resumable =
         started.iter().find_map(|lesson| unfinished.clone().find(|card| card.name == lesson.name));
-    resumable.or_else(|| unfinished.next())
+    resumable.or_else(|| unfinished.next()).map(|card| card.name.clone())
 }
 
 /// The buttons that switch tabs.
@@ -179,20 +180,19 @@ struct TabBar<'a> {
 }
 
 impl TabBar<'_> {
-    fn view(&self, own: Option<&protocol::Course>, cards: &TabCards<'_>) -> Html {
+    fn view(&self, own: Option<&protocol::Course>, path_keys: &[String]) -> Html {
         html! {
             <div class="tabs" role="group" aria-label={t!("web-course-title")}>
                 if let Some(own) = own {
-                    { self.button(CourseTab::Own, &own.title, &cards.own) }
+                    { self.button(CourseTab::Own, &own.title, &names(&own.lessons)) }
                 }
-                { self.button(CourseTab::Lessons, t!("web-course-tab-lessons"), &cards.built_in) }
-                { self.button(CourseTab::Incidents, t!("web-course-tab-incidents"), &cards.incidents) }
+                { self.button(CourseTab::Path, t!("web-course-tab-path"), path_keys) }
                 { self.button(CourseTab::Exam, t!("web-course-exam"), &[]) }
             </div>
         }
     }
 
-    fn button(&self, tab: CourseTab, title: &str, cards: &[&LessonCard]) -> Html {
+    fn button(&self, tab: CourseTab, title: &str, keys: &[String]) -> Html {
         let is_open = self.open == tab;
 
         // The Exam tab opens on the last results, if there are any.
@@ -202,8 +202,8 @@ impl TabBar<'_> {
         html! {
             <button type="button" class={classes!("tab", is_open.then_some("open"))} aria-pressed={is_open.to_string()} {onclick}>
                 { title }
-                if !cards.is_empty() {
-                    <small>{ format!(" {}/{}", self.list.count_done(cards), cards.len()) }</small>
+                if !keys.is_empty() {
+                    <small>{ format!(" {}/{}", self.list.count_done(keys), keys.len()) }</small>
                 }
             </button>
         }
@@ -238,46 +238,14 @@ fn exam_section(render: &UseForceUpdateHandle) -> Html {
     }
 }
 
-/// Renders the banner that leads to the guide. Where there is none, it leads to the guide's scenes.
-fn guide_banner() -> Html {
-    let (summary, link) = match guide_links::contents("button outlined") {
-        Some(link) => (t!("guide-summary", count = SCENES.len()), link),
-        None => (
-            t!("lecture-summary", count = LECTURES[0].len()),
-            html! { <a class="button outlined" href={SceneAddress::start_of(0).to_string()}>{ t!("lecture-open") }</a> },
-        ),
-    };
-
+/// Renders the banner that leads to the lecture, for a page that has no guide beside it.
+fn lecture_banner() -> Html {
     html! {
         <div class="lecture-banner">
-            <p><b>{ t!("lecture-title") }</b>{ " " }<span>{ summary }</span></p>
-            { link }
+            <p><b>{ t!("lecture-title") }</b>{ " " }<span>{ t!("lecture-summary", count = LECTURES[0].len()) }</span></p>
+            <a class="button outlined" href={SceneAddress::start_of(0).to_string()}>{ t!("lecture-open") }</a>
         </div>
     }
-}
-
-/// Renders the incident of the day and all incidents by topic and level.
-fn incident_lists(list: &LessonList<'_>, incidents: &[&LessonCard]) -> Html {
-    let daily = incidents.get(today() % incidents.len().max(1));
-    html! {
-        <>
-            <section class="course-wide">
-                <h2>{ t!("web-course-daily") }</h2>
-                { list.rows(daily.copied().as_slice()) }
-            </section>
-            { list.tracks(incidents, &[]) }
-        </>
-    }
-}
-
-/// Returns the number of days since 1970 in the user's time zone.
-fn today() -> usize {
-    const MS_PER_MINUTE: f64 = 60_000.0;
-    const MINUTES_PER_DAY: f64 = 24.0 * 60.0;
-
-    let now = js_sys::Date::new_0();
-    let local_minutes = now.get_time() / MS_PER_MINUTE - now.get_timezone_offset();
-    (local_minutes / MINUTES_PER_DAY) as usize
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -5,26 +5,25 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use i18n::t;
 use protocol::{
-    ClassCommand, ClassLink, Command, FileCommand, Key, LessonCard, LessonCommand, LessonState,
+    ClassCommand, ClassLink, Command, FileCommand, Key, LearningPath, LessonCommand, LessonState,
     Locks, StatusIcon, StepState, TextElement, TextNode,
 };
 use yew::prelude::*;
 
 use super::class::{self, StudentBadge, SubmissionCode};
 use super::exam::TaskBar;
+use super::onward::{self, Next};
 use super::reminder::TaskReminder;
 use super::started::{self, Started};
 use super::step_menu::step_menu;
-use super::tracks::title_and_handler;
 use super::{assignment, checks, progress, questions, send_on_click, solution};
 use crate::kit::icon::{self, icon};
 use crate::kit::status_icon::Symbol;
-use crate::operations::{lessons, saved_exam};
+use crate::operations::saved_exam;
 use crate::page::{Action, Allowed, Bus, Diagnosis, LayoutAction, Tab};
 use crate::platform::dom::{found, scroll_to_first};
 use crate::platform::focus::focus;
 use crate::runs::{lms, location, student};
-use crate::widgets::guide_links;
 use crate::widgets::prose::{self, EditorFile};
 
 const BULB_ICON: &str = "M9 17v-2a6.5 6.5 0 1 1 6 0v2zM10 21h4";
@@ -36,8 +35,12 @@ pub struct LessonProps {
     pub lesson: Rc<LessonState>,
     /// What the lesson allows.
     pub allowed: Allowed,
-    /// The lesson that follows in the course.
-    pub next: Option<LessonCard>,
+    /// The learning path.
+    pub path: Rc<LearningPath>,
+    /// The course of this site or tab, if there is one.
+    pub course: Option<Rc<protocol::Course>>,
+    /// What follows the lesson.
+    pub next: Next,
     /// The selected object.
     pub selected: Option<Key>,
     /// The file that the editor shows, if it's on screen.
@@ -105,7 +108,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
 
     // The reminder finds its task by counting the elements before it.
     let offset = u32::from(has_complaint) + u32::from(early_prediction.is_some());
-    let offers_chapter = props.allowed.other_lessons && (*panel.shown == 0 || is_over(lesson));
+    let place = onward::place(&props.path, props.course.as_deref(), &lesson.card);
 
     html! {
         <ContextProvider<EditorFile> context={editor_file}>
@@ -129,8 +132,14 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 if has_feedback {
                     { panel.feedback() }
                 }
-                if offers_chapter {
-                    { for guide_links::lesson_chapter(&lesson.card.name) }
+                if props.allowed.other_lessons && let Some(place) = place {
+                    { onward::place_line(place) }
+                    if has_feedback && is_over(lesson) {
+                        if let Some(note) = place.closing_note() {
+                            <p>{ note }</p>
+                        }
+                        { props.next.announcement(&bus) }
+                    }
                 }
                 if props.class.is_some() && let Some(code) = props.submission.clone() {
                     <SubmissionCode {code} />
@@ -397,7 +406,7 @@ impl Panel<'_> {
         }
     }
 
-    /// Renders the button that leads on: to the quiz, the next step or the next lesson.
+    /// Renders the button that leads on: to the quiz, the next step or whatever follows the lesson.
     fn primary_button(&self) -> Html {
         let Panel { props, step, bus, .. } = self;
         let following = *self.shown + 1;
@@ -418,18 +427,8 @@ impl Panel<'_> {
             )
         } else if props.class.is_some() {
             return Html::default();
-        } else if let Some(card) = &props.next {
-            let label = if card.incident {
-                t!("web-lesson-next-incident")
-            } else {
-                t!("web-lesson-next-lesson")
-            };
-            (
-                label,
-                is_over(&props.lesson).then(|| title_and_handler(card, props.is_viewing, bus).1),
-            )
         } else {
-            (t!("web-lesson-all"), is_over(&props.lesson).then(|| lessons::show_list(bus)))
+            return props.next.button(is_over(&props.lesson), props.is_viewing, bus);
         };
 
         let disabled = onclick.is_none();

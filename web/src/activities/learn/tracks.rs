@@ -1,7 +1,7 @@
-//! The course's tracks with their progress, and the banner that suggests the next lesson.
+//! The lesson list's rows and banner with the user's progress, and the tracks of an author's course.
 
 use i18n::t;
-use protocol::{LessonCard, LessonCommand};
+use protocol::{Course, LessonCard, LessonCommand};
 use yew::prelude::*;
 
 use super::orbits::orbits;
@@ -13,46 +13,56 @@ use crate::operations::lessons::open_lesson;
 use crate::page::Bus;
 use crate::runs::location;
 
-/// Renders lessons along with the user's progress.
+/// Renders lessons along with the user's progress. A key is a lesson's name or a [`protocol::PathStop::key`].
 pub struct LessonList<'a> {
     /// The page's message bus.
     pub bus: &'a Bus,
-    /// The names of the completed lessons.
+    /// The keys of what is completed.
     pub done: &'a [String],
     /// The lessons that the user has opened.
     pub started: &'a [Started],
-    /// The lesson to continue, or else the first one that isn't completed.
-    pub next: Option<&'a LessonCard>,
+    /// The key of what the banner leads to.
+    pub next: Option<String>,
     /// Whether another user's cluster is being viewed, in which case nothing is saved.
     pub is_viewing: bool,
 }
 
 impl LessonList<'_> {
-    /// Returns how many of `cards` are completed.
-    pub fn count_done(&self, cards: &[&LessonCard]) -> usize {
-        cards.iter().filter(|card| self.is_done(card)).count()
+    /// Returns how many of `keys` are completed.
+    pub fn count_done(&self, keys: &[String]) -> usize {
+        keys.iter().filter(|key| self.is_done(key)).count()
     }
 
-    fn is_done(&self, card: &LessonCard) -> bool {
-        self.done.contains(&card.name)
+    /// Returns whether the user has completed it.
+    pub fn is_done(&self, key: &str) -> bool {
+        self.done.iter().any(|done| done == key)
+    }
+
+    /// Returns whether the banner leads to it.
+    pub fn is_next(&self, key: &str) -> bool {
+        self.next.as_deref() == Some(key)
+    }
+
+    /// Returns whether the user has opened or completed it.
+    pub fn has_begun(&self, key: &str) -> bool {
+        self.is_done(key) || self.left_at(key).is_some()
     }
 
     /// Returns where the user left a lesson that they haven't completed.
-    fn left_at(&self, card: &LessonCard) -> Option<&Started> {
-        self.started.iter().find(|started| started.name == card.name && !self.is_done(card))
+    fn left_at(&self, key: &str) -> Option<&Started> {
+        self.started.iter().find(|started| started.name == key && !self.is_done(key))
     }
 
-    /// Returns the CSS classes for a lesson's progress.
-    fn state(&self, card: &LessonCard) -> &'static str {
-        if self.is_done(card) {
+    /// Returns the CSS classes for its progress.
+    pub fn state(&self, key: &str) -> &'static str {
+        if self.is_done(key) {
             return "done";
         }
 
-        let is_next = self.next.is_some_and(|next| next.name == card.name);
-        match self.left_at(card) {
-            Some(_) if is_next => "started here",
+        match self.left_at(key) {
+            Some(_) if self.is_next(key) => "started here",
             Some(_) => "started",
-            None if is_next => "here",
+            None if self.is_next(key) => "here",
             None => "",
         }
     }
@@ -65,13 +75,22 @@ impl LessonList<'_> {
         Callback::from(move |_| open_lesson(&address, &bus))
     }
 
-    /// Renders the lesson to continue or to take next, and the overall progress.
-    pub fn banner(&self, course: &[&LessonCard]) -> Html {
-        let done = self.count_done(course);
-        let total = course.len();
-        let next = self.next.map(|card| {
+    /// Returns a lesson's title, and a click handler that opens it where the user left it.
+    pub fn title_and_handler(&self, card: &LessonCard) -> (String, Callback<MouseEvent>) {
+        let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
+        // After a change of language, this opens the translation that the title promises.
+        let prefix = format!("{}{}/", location::LESSON, translated(card, self.bus).address);
+        let started = self.left_at(&card.name);
+        let same_text = started.filter(|started| started.fragment.starts_with(&prefix));
+        (title, same_text.map_or(start, |started| self.resume(started)))
+    }
+
+    /// Renders the lesson of an author's course to continue or to take next, and the overall progress.
+    pub fn course_banner(&self, course: &Course) -> Html {
+        let next = course.lessons.iter().find(|card| self.is_next(&card.name));
+        let suggestion = next.map(|card| {
             let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
-            let started = self.left_at(card);
+            let started = self.left_at(&card.name);
             let track = &card.track;
             html! {
                 <div>
@@ -87,77 +106,51 @@ impl LessonList<'_> {
             }
         });
 
-        html! {
-            <div class="course-banner">
-                { next.unwrap_or_default() }
-                { orbits(course, &|card| self.state(card)) }
-                <p><b><span>{ done }</span>{ format!(" / {total}") }</b>{ t!("web-course-completed") }</p>
-            </div>
-        }
+        let groups: Vec<_> = tracks(course).map(names).collect();
+        banner(suggestion.unwrap_or_default(), &groups, self)
     }
 
-    /// Renders one section per track. The lessons of a track must be adjacent in `course`.
-    /// `summaries` is empty for the built-in tracks, whose summaries are translated.
-    pub fn tracks(&self, course: &[&LessonCard], summaries: &[String]) -> Html {
-        let tracks = course.chunk_by(|a, b| a.track == b.track).enumerate();
-        tracks.map(|(at, cards)| self.track(cards, summaries.get(at))).collect()
+    /// Renders one section per track of an author's course.
+    pub fn course_tracks(&self, course: &Course) -> Html {
+        let tracks = tracks(course).zip(&course.summaries);
+        tracks.map(|(cards, summary)| self.track(cards, summary)).collect()
     }
 
-    fn track(&self, cards: &[&LessonCard], summary: Option<&String>) -> Html {
-        let track = &cards[0].track;
-        let done = self.count_done(cards);
+    fn track(&self, cards: &[LessonCard], summary: &str) -> Html {
+        let done = self.count_done(&names(cards));
         let total = cards.len();
-        let minutes: u32 =
-            cards.iter().filter(|card| !self.is_done(card)).map(|card| card.minutes).sum();
+        let unfinished = cards.iter().filter(|card| !self.is_done(&card.name));
+        let minutes: u32 = unfinished.map(|card| card.minutes).sum();
 
-        // The built-in incidents are grouped by difficulty within their track.
-        let has_levels = summary.is_none() && cards[0].incident;
-        let summary = match summary {
-            Some(summary) => summary.clone(),
-            None if has_levels => t!("web-course-builds-on", track),
-            None => t!("web-course-track-summary", track),
-        };
-
-        let segment = |card: &&LessonCard| html! { <i class={self.state(card)}></i> };
+        let segment = |card: &LessonCard| html! { <i class={self.state(&card.name)}></i> };
         html! {
             <section>
                 <div class="track-title">
-                    { icon(track_icon(track)) }
-                    <h2>{ t!("web-course-track", track) }</h2>
+                    { icon(icon::FILE) }
+                    <h2>{ t!("web-course-track", track = &cards[0].track) }</h2>
                     <p class="quiet note">{ t!("web-course-track-progress", done, total, minutes) }</p>
                 </div>
                 <p class="quiet">{ summary }</p>
                 <p class="steps" aria-hidden="true">{ for cards.iter().map(segment) }</p>
-                for cards in cards.chunk_by(|a, b| !has_levels || a.level == b.level) {
-                    if has_levels {
-                        <h3 class="level">{ t!("web-course-level", level = u32::from(cards[0].level)) }</h3>
-                    }
-                    { self.rows(cards) }
-                }
+                <ol class="cards" onkeydown={Callback::from(move_focus)}>{ for cards.iter().map(|card| self.row(card, Html::default())) }</ol>
             </section>
         }
     }
 
-    /// Renders a list of buttons that open `cards`.
-    pub fn rows(&self, cards: &[&LessonCard]) -> Html {
-        html! {
-            <ol class="cards" onkeydown={Callback::from(move_focus)}>{ for cards.iter().map(|card| self.row(card)) }</ol>
-        }
-    }
+    /// Renders a list item with the button that opens a lesson. `suffix` ends its label.
+    pub fn row(&self, card: &LessonCard, suffix: Html) -> Html {
+        let (title, onclick) = self.title_and_handler(card);
+        let state = self.state(&card.name);
 
-    fn row(&self, card: &LessonCard) -> Html {
-        let (title, start) = title_and_handler(card, self.is_viewing, self.bus);
-        let started = self.left_at(card);
-        // After a change of language, the row opens the translation that its title promises.
-        let prefix = format!("{}{}/", location::LESSON, translated(card, self.bus).address);
-        let same_text = started.filter(|started| started.fragment.starts_with(&prefix));
-        let onclick = same_text.map_or(start, |started| self.resume(started));
-
-        // Hide an incident's concepts, which would give away the cause.
-        let concepts = (!card.incident).then(|| card.concepts.join(", "));
-        let status = if self.is_done(card) {
+        // An incident's concepts would give away the cause.
+        let tooltip = if card.incident {
+            t!("web-course-level", level = u32::from(card.level))
+        } else {
+            card.concepts.join(", ")
+        };
+        let status = if self.is_done(&card.name) {
             t!("web-done").to_owned()
-        } else if let Some(started) = started
+        } else if let Some(started) = self.left_at(&card.name)
             && !card.incident
         {
             t!("web-course-at-step", step = started.step)
@@ -167,14 +160,36 @@ impl LessonList<'_> {
 
         html! {
             <li>
-                <button type="button" class={classes!("card", self.state(card))} title={concepts} {onclick}>
-                    <i class={classes!("check-mark", self.state(card))}></i>
+                <button type="button" class={classes!("card", state)} title={tooltip} {onclick}>
+                    <i class={classes!("check-mark", state)}></i>
                     <span>{ title }</span>
                     <small>{ status }</small>
+                    { suffix }
                 </button>
             </li>
         }
     }
+}
+
+/// Renders a suggestion beside the overall progress. `groups` has the keys of each orbit.
+pub fn banner(suggestion: Html, groups: &[Vec<String>], list: &LessonList<'_>) -> Html {
+    let keys = groups.concat();
+    html! {
+        <div class="course-banner">
+            { suggestion }
+            { orbits(groups, &|key| list.state(key)) }
+            <p><b><span>{ list.count_done(&keys) }</span>{ format!(" / {}", keys.len()) }</b>{ t!("web-course-completed") }</p>
+        </div>
+    }
+}
+
+/// Returns the names of lessons.
+pub fn names(cards: &[LessonCard]) -> Vec<String> {
+    cards.iter().map(|card| card.name.clone()).collect()
+}
+
+fn tracks(course: &Course) -> impl Iterator<Item = &[LessonCard]> {
+    course.lessons.chunk_by(|left, right| left.track == right.track)
 }
 
 /// Returns a lesson's title and a click handler that opens it, in the user's language if there is a
@@ -207,19 +222,5 @@ fn translated(card: &LessonCard, bus: &Bus) -> Translation {
             Translation { title: title.clone(), address: format!("{}.{language}", card.name) }
         }
         None => Translation { title: card.title.clone(), address: card.name.clone() },
-    }
-}
-
-fn track_icon(track: &str) -> &'static str {
-    match track {
-        "fundamentals" => icon::POD,
-        "workloads" => icon::DEPLOYMENT,
-        "networking" => icon::SERVICE,
-        "storage" => icon::VOLUME,
-        "security" => icon::SHIELD,
-        "scheduling" => icon::NODE,
-        "architecture" => icon::COMPONENT,
-        "build" => icon::APPLICATION,
-        _ => icon::FILE,
     }
 }

@@ -248,9 +248,13 @@ fn options(kind: Kind, props: &ClassLinkFormProps, tasks: &[Task]) -> Options {
             }
         }
         Kind::Track => {
-            let tracks = props.lessons.chunk_by(|a, b| a.track == b.track);
-            for cards in tracks.filter(|cards| !cards[0].incident) {
-                let track = &cards[0].track;
+            let mut tracks = Vec::new();
+            for card in props.lessons.iter().filter(|card| !card.incident) {
+                if !tracks.contains(&&card.track) {
+                    tracks.push(&card.track);
+                }
+            }
+            for track in tracks {
                 add(&format!("track/{track}"), &t!("web-course-track", track));
             }
             add("course", t!("web-assign-course"));

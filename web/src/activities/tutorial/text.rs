@@ -121,7 +121,7 @@ impl ChapterText<'_> {
     /// Renders a link to a chapter, a file or the cluster.
     fn link_in_page(&self, target: &LinkTarget, label: &[TextNode]) -> Option<Html> {
         let (title, follow) = match target {
-            LinkTarget::External(_) => return None,
+            LinkTarget::External(_) | LinkTarget::Guide(_) => return None,
             LinkTarget::Chapter(path, anchor) => {
                 let place = (path.clone(), anchor.clone());
                 (path, self.props.onnavigate.reform(move |_| place.clone()))

@@ -155,6 +155,7 @@ impl Tab {
             version: String::new(),
             seed: String::new(),
             lessons: Vec::new(),
+            path: Default::default(),
             show: None,
             scene: SceneAddress::parse(run),
         });

@@ -76,7 +76,10 @@ mod tests {
         };
         let lessons = protocol::Address::default().with_mode(Some(protocol::Mode::Lessons));
 
-        assert_eq!(first_link(true).as_deref(), Some(GUIDE_FOLDER));
+        assert_eq!(
+            first_link(true).as_deref(),
+            Some(&*format!("{GUIDE_FOLDER}{}/", protocol::STORY))
+        );
         assert_eq!(first_link(false), Some(lessons.to_string()));
     }
 }

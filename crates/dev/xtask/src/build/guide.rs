@@ -15,6 +15,7 @@ pub fn assets(site: &Files, pack: Pack) -> Result<Files> {
     let font = site.keys().find(|name| name.ends_with(".woff2")).context("the font is missing")?;
     let mut style = with_system_theme(&read("styles/tokens.css")?)?;
     style += &replace_once(&read("guide/guide.css")?, "inter.woff2", font)?;
+    style += &read("guide/path.css")?;
     style += &read("guide/print.css")?;
 
     // It blocks rendering, so it can't be a module. The function keeps its names out of the window.

@@ -102,7 +102,8 @@ impl Renderer {
         Value::from_iter(ends)
     }
 
-    /// Plays the story with this index among the stories, and writes its page and its link.
+    /// Plays the story with this index among the stories, and writes its page and its link. The opening
+    /// story also illustrates the contents page.
     pub fn story(&self, index: usize) -> Result<(), String> {
         let index = SCENES.len() + index;
         let scene = &self.scenes[index];
@@ -115,6 +116,10 @@ impl Renderer {
         let link = guide.story_link(index).ok_or("it's too large for a link, or has no goals")?;
         for (path, text) in [guide.chapter(index, &stills), link] {
             write_file(&path, &text);
+        }
+        if *scene.scenario.name == *protocol::STORY {
+            let (path, page) = guide.contents(Some(&stills));
+            write_file(&path, &page);
         }
         Ok(())
     }
@@ -132,10 +137,6 @@ impl Renderer {
         let guide = Guide::built_in(&self.scenes);
         if guide.has_chapter(index) {
             let (path, page) = guide.chapter(index, &stills);
-            write_file(&path, &page);
-        }
-        if index == guide::COVER {
-            let (path, page) = guide.contents(Some(&stills));
             write_file(&path, &page);
         }
 

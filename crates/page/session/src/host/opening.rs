@@ -208,6 +208,7 @@ impl Host {
             version: api::version::SHORT.into(),
             seed: run.seed().to_string(),
             lessons: catalog::cards(),
+            path: catalog::path().clone(),
             show: run.first_diagram().cloned(),
             scene: self.state.scene.as_ref().map(ScenePlayer::address),
         });

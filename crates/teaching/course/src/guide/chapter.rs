@@ -6,8 +6,8 @@ use i18n::t;
 use protocol::{PredictionRole, SCENE, SCENE_CLUSTER, SceneAddress};
 use scenario::Scene;
 
-use super::html::{blocks, link, listing};
-use super::{Document, Entry, Guide, exercises, picture, root_from};
+use super::html::{blocks, listing};
+use super::{Document, Entry, Guide, exercises, onward, picture, root_from};
 
 /// The text for one stage.
 struct Passage<'a> {
@@ -37,7 +37,7 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
     let body = format!(
         r#"<header class="masthead"><b>{guide_title}</b><a href="../">{contents}</a>{links}</header>
 <main class="{class}">
-<header><p class="eyebrow">{place}</p><h1>{title}</h1></header>
+<header>{place}<h1>{title}</h1></header>
 {figure}
 <div class="reading">{text}{answers}{onward}</div>
 </main>"#,
@@ -45,11 +45,11 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
         contents = t!("course-guide-contents"),
         links = playground_link(entry, &root, &passages[0]),
         class = if entry.address.is_some() { "chapter has-cluster" } else { "chapter" },
-        place = t!("course-guide-position", number = position + 1, count = guide.entries.len()),
+        place = onward::position_line(guide, position, &root),
         title = escape(&chapter.title),
         figure = scene_figure(entry, &passages[0]),
         answers = exercises::printed_answers(entry.scene),
-        onward = onward(
+        onward = onward::navigation(
             guide,
             position,
             &root,
@@ -187,39 +187,4 @@ pub(super) fn live_figure(attributes: &str, plate: &str) -> String {
         replay = t!("course-guide-replay"),
         back = t!("course-guide-to-text"),
     )
-}
-
-/// Renders the links to the lesson, the playground, the documentation and the neighboring chapters.
-pub(super) fn onward(guide: &Guide<'_>, position: usize, root: &str, scene_links: &str) -> String {
-    let entry = &guide.entries[position];
-    let mut links = String::new();
-    if let Some(lesson) = entry.lesson {
-        links += &link(&format!("{root}#lesson/{lesson}"), t!("course-guide-lesson"));
-    }
-    links += scene_links;
-    if !entry.scene.outline.docs.is_empty() {
-        links += &link(&entry.scene.outline.docs, t!("course-guide-docs"));
-    }
-
-    let mut neighbors = String::new();
-    if let Some(previous) = guide.entries[..position].last() {
-        neighbors += &neighbor(previous, "prev", t!("course-guide-previous"));
-    }
-    neighbors += &match guide.entries.get(position + 1) {
-        Some(next) => neighbor(next, "next", t!("course-guide-next")),
-        None => {
-            let end = t!("course-guide-end");
-            link("../", &format!("<small>{end}</small> {}", t!("course-guide-contents")))
-        }
-    };
-
-    format!(
-        r#"<nav class="onward" aria-label="{}"><p>{links}</p><div>{neighbors}</div></nav>"#,
-        t!("course-guide-onward"),
-    )
-}
-
-fn neighbor(entry: &Entry<'_>, relation: &str, label: &str) -> String {
-    let title = escape(&entry.scene.chapter.title);
-    format!(r#"<a rel="{relation}" href="../{}/"><small>{label}</small> {title}</a>"#, entry.name)
 }

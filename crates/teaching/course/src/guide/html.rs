@@ -1,7 +1,7 @@
 //! Renders the text nodes of lessons and scenes as static HTML.
 //!
 //! All text is escaped. The only attributes that come from it are the address of a link to the web
-//! or to another chapter, and an image's `data:` URL.
+//! or to another chapter, a heading's anchor and an image's `data:` URL.
 
 use base::url::is_web_url;
 use base::xml::escape;
@@ -101,6 +101,9 @@ pub(super) fn node(node: &TextNode, children: String) -> String {
         }
 
         TextNode::Element(kind, _) => element(*kind, children),
+        TextNode::Heading { anchor, .. } if !anchor.is_empty() => {
+            format!(r#"<h2 id="{}">{children}</h2>"#, escape(anchor))
+        }
         TextNode::Heading { .. } => format!("<h2>{children}</h2>"),
         TextNode::Numbered(first, _) => format!(r#"<ol start="{first}">{children}</ol>"#),
         TextNode::Commands(block) => code_block(&block.script),

@@ -9,13 +9,13 @@ use base::Duration;
 use base::xml::escape;
 use diagram::still::{STORY_NARROW, STORY_WIDE, SceneStills, Still};
 use i18n::t;
-use protocol::{GoalStatus, SCENE, SCENES};
+use protocol::{GoalStatus, SCENE, SCENES, STORY};
 use scenario::{Scene, SceneGoal};
 
-use super::chapter::{live_figure, onward, plate, stage_name, stage_texts};
+use super::chapter::{live_figure, plate, stage_name, stage_texts};
 use super::goal::{replies, reply};
 use super::html::{blocks, link};
-use super::{Document, Entry, Guide, OPENING_STORY, exercises, picture_in_panes, root_from};
+use super::{Document, Entry, Guide, exercises, onward, picture_in_panes, root_from};
 
 /// The file beside a story's page that has the story's address. That contains the whole scene file,
 /// so it would delay the first picture if it were in the page.
@@ -55,12 +55,11 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
     }
 
     let heading = format!("<h1>{}</h1>", escape(&scene.chapter.title));
-    let header = if is_built_in && entry.name == OPENING_STORY {
-        format!(r#"{heading}<p class="subtitle">{}</p>"#, escape(&entry.summary()))
-    } else {
-        let place = t!("course-guide-position", number = position + 1, count = guide.entries.len());
-        format!(r#"<p class="eyebrow">{}</p>{heading}"#, link("../", &place))
-    };
+    let place = onward::position_line(guide, position, &root);
+    let mut header = format!("{place}{heading}");
+    if is_built_in && entry.name == STORY {
+        header += &format!(r#"<p class="subtitle">{}</p>"#, escape(&entry.summary()));
+    }
 
     // The figure comes before the text, so that it appears while the other stills are downloading.
     let body = format!(
@@ -80,7 +79,8 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
         passages = passages(scene, stills),
         outro = blocks(&scene.chapter.outro),
         answers = exercises::printed_answers(scene),
-        onward = onward(guide, position, &root, &scene_links(entry, &root, is_built_in)),
+        onward =
+            onward::navigation(guide, position, &root, &scene_links(entry, &root, is_built_in)),
         goal_failed = t!("course-guide-goal-failed"),
     );
     let title = format!("{} · {}", scene.chapter.title, guide.title);

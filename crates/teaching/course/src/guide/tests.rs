@@ -26,21 +26,25 @@ fn links_lead_to_the_web_or_to_a_chapter() {
 }
 
 #[test]
+fn a_heading_can_have_an_anchor() {
+    assert_eq!(blocks("## The chart {#chart}"), r#"<h2 id="chart">The chart</h2>"#);
+}
+
+#[test]
 fn a_part_keeps_its_color_and_its_formatting() {
     check("[`a` b](#part-2)", r#"<b class="part-2"><code>a</code> b</b>"#);
     check("**[a](#part-1)**", r#"<strong><b class="part-1">a</b></strong>"#);
 }
 
 #[test]
-fn each_scene_has_one_chapter_and_its_lesson_links_back() {
+fn each_scene_has_one_chapter_on_the_path() {
     let scenes = Scene::lecture().unwrap();
     let entries = Guide::built_in(&scenes).entries;
     let indexes: BTreeSet<_> = entries.iter().map(|entry| entry.index).collect();
     assert_eq!((entries.len(), indexes.len()), (SCENES.len(), SCENES.len()));
 
-    for Entry { scene, index, name, lesson, .. } in entries {
-        assert!(lesson.is_some_and(scenario::catalog::exists), "{name}");
-        assert_eq!(lesson.and_then(protocol::chapter_of_lesson), Some(index), "{name}");
+    for Entry { scene, index, name, .. } in entries {
+        assert_eq!(protocol::chapter_of_lesson(&scene.chapter.lesson), Some(index), "{name}");
         for link in scene.text.split("](../").skip(1) {
             assert!(SCENES.contains(&link.split('/').next().unwrap()), "{name}: {link:.30}");
         }

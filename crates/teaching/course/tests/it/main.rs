@@ -62,6 +62,7 @@ fn address(target: &LinkTarget) -> String {
     match target {
         LinkTarget::Chapter(path, anchor) => format!("chapter {path}#{anchor}"),
         LinkTarget::File(path) => format!("file {path}"),
+        LinkTarget::Guide(address) => format!("guide {address}"),
         LinkTarget::Cluster(url) => format!("cluster {url}"),
         LinkTarget::External(url) => format!("external {url}"),
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::LessonCard;
+use protocol::LearningPath;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -15,10 +15,12 @@ use crate::widgets::buttons::CopyButton;
 /// Properties of [`ProgressTransfer`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ProgressTransferProps {
-    /// The built-in lessons.
-    pub lessons: Rc<Vec<LessonCard>>,
-    /// The names of the completed lessons, which an import adds to.
-    pub done: UseStateHandle<Vec<String>>,
+    /// The learning path.
+    pub path: Rc<LearningPath>,
+    /// The keys of what is completed.
+    pub done: Vec<String>,
+    /// Called when a code has added to those.
+    pub onimport: Callback<()>,
 }
 
 /// Renders the progress code, and the field for importing one from another computer.
@@ -31,17 +33,17 @@ pub fn ProgressTransfer(props: &ProgressTransferProps) -> Html {
         let is_invalid = is_invalid.setter();
         Callback::from(move |event: Event| {
             let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            let names = progress::read(&props.lessons, &field.value());
+            let names = progress::read(&props.path, &field.value());
             is_invalid.set(names.is_none());
             if let Some(names) = names {
                 progress::add(names);
-                props.done.set(progress::done());
+                props.onimport.emit(());
                 field.set_value("");
             }
         })
     };
 
-    let code = progress::code(&props.lessons, &props.done);
+    let code = progress::code(&props.path, &props.done);
     html! {
         <section>
             <h2>{ t!("web-course-transfer") }</h2>
