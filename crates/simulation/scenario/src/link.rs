@@ -71,7 +71,8 @@ pub struct Share {
     pub view: Option<ViewSpec>,
     /// The current lesson step, starting at 1.
     pub step: Option<u32>,
-    /// The virtual time at which that step opened, or `None` for the start.
+    /// The virtual time at which that step opened, or `None` for the start. Without a lesson, the
+    /// time from which the opened link plays its history.
     pub opened: Option<Duration>,
     /// The trace hash at `moment`, used to verify that a replay matches the original run.
     pub trace: Option<u64>,

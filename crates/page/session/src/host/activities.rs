@@ -60,6 +60,10 @@ impl Host {
     }
 
     pub(super) fn route_scene(&mut self, command: SceneCommand, wall: f64) {
+        if let SceneCommand::ReplayLink(address) = command {
+            return self.share_replay(address, wall);
+        }
+
         let open = self.run.as_mut().zip(self.state.scene.as_mut());
         let is_at_present = self.state.timeline.is_at_present();
         match self.lecture.handle(command, open, is_at_present, &mut self.out) {

@@ -1,6 +1,7 @@
 //! Routes the commands that store, share or export the run.
 
-use protocol::{LinkCommand, Message, Review};
+use base::Instant;
+use protocol::{LinkCommand, Message, Review, SceneAddress};
 use scenario::{Origin, Share};
 
 use super::Host;
@@ -42,6 +43,24 @@ impl Host {
 
         let cluster = self.state.browser.cluster_to_share(run.cluster());
         let share = Share { view: self.view.shown(run), ..run.share_at(&cluster) };
+        links::send_moment(run, share, self.version, &mut self.out);
+    }
+
+    /// Sends a link to the present, which shows a story's stage and plays from where that opened. If
+    /// it hasn't, the link is an ordinary one.
+    pub(super) fn share_replay(&mut self, address: SceneAddress, wall: f64) {
+        self.with_timeline(wall, |timeline| timeline.return_to_present());
+        let Some(run) = &mut self.run else { return };
+        run.finish_instant();
+
+        let opening = self.state.scene.as_ref().and_then(|player| player.story_opening(address));
+        let mut share = Share { view: self.view.shown(run), ..run.share_at(run.live()) };
+        if let Some(opening) = opening
+            && let Ok(scene) = self.lecture.scene_at(address)
+        {
+            share.opened = Some(opening - Instant::START);
+            share.view = scene.view_of(scene.locate(address).1).cloned().or(share.view);
+        }
         links::send_moment(run, share, self.version, &mut self.out);
     }
 

@@ -9,7 +9,7 @@
 use i18n::t;
 use protocol::{
     Annotations, AuthorMessage, Clock, Command, FetchResult, FileCommand, FileMessage,
-    LessonCommand, LinkCommand, Message, Start, TimeCommand, TimeMessage,
+    LessonCommand, LinkCommand, Message, SceneCommand, Start, TimeCommand, TimeMessage,
 };
 use scenario::{Share, catalog};
 
@@ -257,10 +257,14 @@ impl Host {
         self.out.request_refresh();
 
         let starts_paused = run.take_opening_pause();
+        let playback_start = run.take_playback_start();
         self.with_terminal(|terminal| terminal.send_prompt());
         self.with_timeline(wall, |timeline| {
             if starts_paused {
                 timeline.play(false);
+            }
+            if let Some(start) = playback_start {
+                timeline.play_from(start);
             }
             // What the question is about may be over within seconds.
             if is_new_question {
@@ -300,6 +304,7 @@ impl Host {
 pub(super) fn needs_open_run(command: &Command) -> bool {
     match command {
         Command::Apply { yaml } => !scenario::is_scenario(yaml),
+        Command::Scene(SceneCommand::ReplayLink(_)) => true,
         Command::Boot { .. }
         | Command::Lesson(LessonCommand::Start(_) | LessonCommand::Anew)
         | Command::Scene(_)

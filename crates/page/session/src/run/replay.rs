@@ -42,6 +42,8 @@ pub(super) struct Opening {
     pub progress: Option<LessonProgress>,
     /// Whether to pause at the opening time.
     pub pauses: bool,
+    /// The earlier time to go back to at the opening time, so that the user watches the rest.
+    pub playback_start: Option<Instant>,
     /// The real time spent so far.
     pub elapsed_ms: f64,
     /// A notice to show when the run boots.
@@ -96,6 +98,11 @@ impl Run {
     /// Returns whether the clock should pause now that the run has opened.
     pub fn take_opening_pause(&mut self) -> bool {
         std::mem::take(&mut self.opening.pauses)
+    }
+
+    /// Returns the time from which to play the run's history, now that the run has opened.
+    pub fn take_playback_start(&mut self) -> Option<Instant> {
+        self.opening.playback_start.take()
     }
 
     /// Returns the real time spent so far on reaching the opening time.

@@ -269,6 +269,10 @@ impl Run {
             run.first_diagram = Some(shown);
         }
 
+        if scenario.steps.is_empty() {
+            run.opening.playback_start = share.opened.map(|opened| Instant::START + opened);
+        }
+
         run.begin_lesson(scenario, step, Instant::START + share.opened.unwrap_or_default());
         run.expect_progress(share.progress().cloned());
         run.draft = share.recording.clone();

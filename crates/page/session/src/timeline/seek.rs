@@ -185,6 +185,12 @@ impl TimelineContext<'_> {
         self.send_history_view();
     }
 
+    /// Goes back to a time of the live branch, and plays from there into the present.
+    pub fn play_from(&mut self, at: Instant) {
+        self.seek_to(None, at);
+        self.play(true);
+    }
+
     /// Leaves the present for the history of the live branch, and pauses the clock.
     pub(super) fn open_history(&mut self, task: Option<SeekTask>) {
         let branch = self.run.past().live();
