@@ -113,6 +113,8 @@ new IntersectionObserver((entries) => {
 const text = (most) => [(value) => typeof value === "string" && value.length <= most, `a string of at most ${most} characters`];
 const number = (most) => [(value) => typeof value === "number" && value >= 0 && value <= most, `a number from 0 to ${most}`];
 const one = (...of) => [(value) => of.includes(value), of.join(" or ")];
+const STORY_STAGE = [(value) => isStage(value) && value !== "task", 'a step such as "2" or a stage such as "2/3"'];
+const INDEX = [(value) => Number.isInteger(value) && value >= 0 && value < 100, "a whole number from 0 to 99"];
 
 let lines = 0;
 /** Lines that run, by their number: what they have printed, and who waits. Those of the page itself count from 1. */
@@ -183,10 +185,10 @@ function looked(at) {
 /** Who waits for a link to this moment. */
 const links = [];
 
-function link(done) {
+function link(done, from) {
   if (links.length >= OPEN_MAX) throw new Error(`${OPEN_MAX} links are being made already`);
+  tell(from ? { Scene: { ReplayLink: stages.storyAddress(from) } } : { Share: { from_start: false } });
   links.push(done);
-  if (links.length === 1) tell({ Share: { from_start: false } });
 }
 
 /** Who waits for another cluster. */
@@ -230,9 +232,11 @@ const DEEDS = {
   seek: [seek, { at: number(86_400) }],
   go: [(message, done) => done(stages.go(message) ?? {}), { stage: [isStage, 'a step such as "2", a stage such as "2/3", or "task"'] }, { play: one(true, false), resume: one(true, false), arrangement: text(400_000) }],
   press: [({ label }, done, refuse) => stages.press({ label, done, refuse }), { label: text(1_000) }],
+  show: [({ stage }, done) => done(stages.show(stage) ?? {}), { stage: STORY_STAGE }],
+  button: [({ stage, index }, done) => done(stages.pressButton(stage, index) ?? {}), { stage: STORY_STAGE, index: INDEX }],
   play: [play(true), {}],
   pause: [play(false), {}],
-  link: [(_, done, refuse) => link((fragment) => (fragment ? done({ link: addressOf(fragment) }) : refuse("the run is too long for a link"))), {}],
+  link: [({ from }, done, refuse) => link((fragment) => (fragment ? done({ link: addressOf(fragment) }) : refuse("the run is too long for a link")), from), {}, { from: STORY_STAGE }],
   theme: [({ theme }, done) => done({ theme: show(theme) }), { theme: one("light", "dark") }],
   hide: [
     ({ on }, done) => {
@@ -316,13 +320,13 @@ export function attend(started) {
         );
       }
     } else if (data.Terminal?.Printed) printed(data.Terminal.Printed);
-    else if (data.Share) links.splice(0).forEach((done) => done(data.Share.fragment));
+    else if (data.Share) links.shift()?.(data.Share.fragment);
     else if (data.Time && "Look" in data.Time) looked(data.Time.Look);
     // A command in the past starts a branch, which ends earlier than the one that it left.
     else if (data.Time?.Branches) newest = data.Time.Branches.all.find(({ id }) => id === data.Time.Branches.runs).end;
     // A scene stops the clock at the end of a stage, which may come before the time to seek.
     else if (data.Scene?.Status?.is_finished && trip?.hurries) hurry();
-    else if (data.Scene?.Status?.is_finished && !data.Scene.Status.has_run_on && !data.Scene.Status.task) rests = false;
+    else if (data.Scene?.Status?.is_finished && !data.Scene.Status.has_run_on && !data.Scene.Status.task && !stages.isStory) rests = false;
     else if (data.Ready || data.Refused) loaded(data.Refused?.reason);
   });
 }

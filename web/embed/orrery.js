@@ -210,6 +210,16 @@ export class OrreryCluster extends HTMLElement {
     return this.#ask({ do: "press", label });
   }
 
+  /** Goes to a stage of a story, and does its goal for the reader. */
+  showMe(stage) {
+    return this.#ask({ do: "show", stage: String(stage) });
+  }
+
+  /** Presses the button with this index in the goal of a story's stage, if that goal is open. */
+  pressButton(stage, index) {
+    return this.#ask({ do: "button", stage: String(stage), index });
+  }
+
   /** Runs a command line; gives what it printed and its exit code. */
   run(line) {
     return this.#ask({ do: "run", line });
@@ -230,9 +240,9 @@ export class OrreryCluster extends HTMLElement {
     return this.#ask({ do: "pause" });
   }
 
-  /** Gives a link that opens this very moment. */
-  async link() {
-    return (await this.#ask({ do: "link" })).link;
+  /** Gives a link that opens this very moment, or that replays a story from the stage `from`. */
+  async link({ from } = {}) {
+    return (await this.#ask({ do: "link", from })).link;
   }
 
   /** Calls back whenever the state changes. Returns what ends that. */
@@ -248,7 +258,7 @@ export class OrreryCluster extends HTMLElement {
   handleEvent({ source, origin, data }) {
     if (!this.#frame || source !== this.#frame.contentWindow || origin !== HERE.origin || data?.orrery !== VERSION) return;
     this.#heardFrame = this.#frame;
-    const { here, still, live, leave, key, stages, stage, state, task, progress, id, done, refused } = data;
+    const { here, still, live, leave, key, stages, stage, state, task, goal, ready, progress, id, done, refused } = data;
     if (here) {
       const early = this.#early ?? [];
       this.#early = undefined;
@@ -271,6 +281,8 @@ export class OrreryCluster extends HTMLElement {
     } else if (state) this.#watchers.forEach((hear) => hear(state));
     else if (still) this.#part(".figure").classList.add("shown");
     else if (task) this.dispatchEvent(new CustomEvent("task", { detail: task }));
+    else if (goal) this.dispatchEvent(new CustomEvent("goal", { detail: goal }));
+    else if (ready) this.dispatchEvent(new CustomEvent("ready", { detail: ready }));
     else if (progress) this.dispatchEvent(new CustomEvent("progress", { detail: progress }));
     else if (this.#waiting.has(id)) this.#settle(id, done, refused);
     else if (refused && id === undefined) this.#refuse(refused);

@@ -20,14 +20,28 @@ export function showCommand(detail) {
   if (isBare) dispatchEvent(new CustomEvent("orrery-run", { detail }));
 }
 
+/** @param {{ step: number, stage: number }} address */
+const nameOf = ({ step, stage }) => `${step + 1}/${stage + 1}`;
+
+/**
+ * Converts a `protocol::GoalStatus` for the article.
+ * @param {any} status
+ * @returns {import("./orrery.js").GoalStatus}
+ */
+function goalOf({ stage, state, was_shown, reply, values }) {
+  return { stage: stage ? nameOf(stage) : "task", state: state.toLowerCase(), shown: was_shown, reply, values: Object.fromEntries(values) };
+}
+
 /** Sends one request at a time, so a reader who scrolls past many stages waits only for the last. */
 export class StageNavigator {
   #tell;
   #say;
   /** The index of the open scene. @type {number | undefined} */
   #scene;
-  /** The text of all scenes. @type {{ steps: { stages: unknown[] }[] }[]} */
+  /** The text of all scenes. @type {{ is_story: boolean, steps: { stages: unknown[] }[] }[]} */
   #outlines = [];
+  /** The name of the stage that has opened last. */
+  #openStage = "";
   /** The request that the worker hasn't been sent yet. @type {Destination | undefined} */
   #next;
   /** The handle that waits for the stage's end. @type {Press | undefined} */
@@ -53,6 +67,31 @@ export class StageNavigator {
     this.#say = say;
   }
 
+  /** Whether the scene's stages have goals, so that it's one run whose clock keeps going. */
+  get isStory() {
+    return Boolean(this.#outlines[this.#scene ?? -1]?.is_story);
+  }
+
+  /** Returns the `protocol::SceneAddress` of a story's stage. @param {string} name */
+  storyAddress(name) {
+    if (!this.isStory) throw new Error("this figure shows no scene with goals");
+    return this.#address(name);
+  }
+
+  /** Goes to a stage of a story, and does its goal for the reader. @param {string} name */
+  show(name) {
+    this.#tell({ Scene: { ShowMe: this.storyAddress(name) } });
+  }
+
+  /**
+   * Presses a button of a stage's goal.
+   * @param {string} name
+   * @param {number} index
+   */
+  pressButton(name, index) {
+    this.#tell({ Scene: { Press: [this.storyAddress(name), index] } });
+  }
+
   /** Goes to a stage, or starts the task. @param {Destination} destination */
   go(destination) {
     if (this.#scene === undefined) throw new Error("this figure shows no scene");
@@ -76,9 +115,12 @@ export class StageNavigator {
     if (Scene?.Outline) this.#outlines = Scene.Outline;
     if (Ready || Scene?.Outline) this.#reportStages();
 
-    // Only the figure's own buttons open a stage that wasn't requested here.
+    // Only the figure's own buttons open a stage that wasn't requested here, and a story on its way to the requested one.
     const opened = Ready?.scene ?? Scene?.Continued?.address;
-    if (opened && this.#phase !== "opening") this.#say({ stage: `${opened.step + 1}/${opened.stage + 1}` });
+    if (opened) this.#openStage = nameOf(opened);
+    if (opened && (this.#phase !== "opening" || this.isStory)) this.#say({ stage: this.#openStage });
+    // A story reports each change only once, whichever stage is on its way.
+    if (Scene?.Goal && (this.#phase !== "opening" || this.isStory)) this.#say({ goal: goalOf(Scene.Goal) });
 
     if (Refused) this.#dropPress(Refused.reason);
     if (Ready || Scene?.Continued || (Refused && this.#phase === "opening")) {
@@ -106,7 +148,10 @@ export class StageNavigator {
 
   /** @param {{ is_finished: boolean, task?: string }} status */
   #update({ is_finished, task }) {
-    if (is_finished && this.#phase === "playing") this.#enter("ended");
+    if (is_finished && this.#phase === "playing") {
+      this.#enter("ended");
+      if (this.isStory) this.#say({ ready: this.#openStage });
+    }
     if (task && task !== this.#task) this.#say({ task: { passed: task === "Passed" } });
     this.#task = task;
   }
@@ -121,11 +166,17 @@ export class StageNavigator {
     if (!this.#next || this.#scene === undefined) return;
     const { stage: name, play, resume } = this.#next;
     this.#next = undefined;
-    this.#enter("opening");
+    // A story opens a stage only after the goals before it, which the next request must not wait for.
+    this.#enter(this.isStory && !this.#isCovered ? "playing" : "opening");
     if (name === "task") return this.#tell({ Scene: { [resume ? "ResumeTask" : "Task"]: this.#scene } });
 
+    this.#tell({ Scene: { [play && !this.#isCovered ? "Play" : "Restore"]: this.#address(name) } });
+  }
+
+  /** @param {string} name */
+  #address(name) {
     const [step, stage = 0] = name.split("/").map((number) => Number(number) - 1);
-    this.#tell({ Scene: { [play && !this.#isCovered ? "Play" : "Restore"]: { scene: this.#scene, step, stage } } });
+    return { scene: this.#scene, step, stage };
   }
 
   #arrive() {

@@ -1,128 +1,150 @@
 // @ts-check
-// A chapter's figure: the current passage's still until the cluster is live, and the controls in the text that act on it.
+// The figure that stays in view: a still until the cluster is live, its status, and the controls that every chapter has.
 import { QueuedTap } from "../loader/queued-tap.js";
-import { rememberSolved, wasSolved } from "./progress.js";
-
-/** A passage that is scrolled past sooner than this isn't simulated. */
-const SETTLE_MS = 120;
 
 /**
- * Finds an element that every chapter has.
+ * Finds an element that the page is known to have.
  * @param {string} selector
  * @param {ParentNode} parent
  */
-const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent.querySelector(selector));
+export const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent.querySelector(selector));
 
-export class ChapterFigure {
-  #cluster = /** @type {import("../embed/orrery.js").OrreryCluster} */ (find("orrery-cluster"));
-  #playgroundLinks = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(".to-playground"));
+/**
+ * What a figure leaves to the text around it.
+ * @typedef {object} FigureOwner
+ * @property {() => void} replay Plays the current stage again.
+ * @property {() => HTMLElement} textInUse Returns what gets the focus when the reader leaves the figure.
+ * @property {() => void} [onLive]
+ * @property {() => void} [onFailure] Called if the cluster can't start.
+ */
+
+export class Figure {
+  box = find("#figure");
+  cluster = /** @type {import("../embed/orrery.js").OrreryCluster} */ (find("orrery-cluster"));
+  playgroundLinks = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll(".to-playground"));
+  #owner;
   #progress = /** @type {HTMLProgressElement} */ (find("#figure progress"));
   #status = find("#figure-status");
-  #task = document.querySelector(".exercise");
-  #passage = find(".passage");
+  #pause = find("#pause");
   /** What the status says about the cluster while there is no other message. */
   #condition = this.#status.dataset.loading;
-  #taps = new QueuedTap(find("#figure"), (tap) => this.#onTap(tap?.message));
-  #settling = 0;
+  #taps = new QueuedTap(this.box, (tap) => this.#onTap(tap?.message));
+  /** Counts the stages that were opened, so that a late answer isn't shown in another one. */
+  #openedCount = 0;
 
-  /** @param {HTMLElement} box */
-  constructor(box) {
-    this.#listen("live", () => this.#onLive());
-    this.#listen("refused", () => this.#onFailure());
-    this.#listen("task", ({ passed }) => passed && this.#onSolved());
-    this.#listen("progress", ({ loaded, total }) => (this.#progress.value = total ? loaded / total : 0));
+  /** @param {FigureOwner} owner */
+  constructor(owner) {
+    this.#owner = owner;
+    this.listen("live", () => this.#onLive());
+    this.listen("refused", () => this.#onFailure());
+    this.listen("progress", ({ loaded, total }) => (this.#progress.value = total ? loaded / total : 0));
 
-    for (const link of this.#playgroundLinks) link.addEventListener("click", (event) => this.#openPlayground(event));
-    find("#to-text").addEventListener("click", () => {
-      this.#passage.tabIndex = -1;
-      this.#passage.focus({ preventScroll: true });
-    });
-    if (!this.#task) return;
-
-    // The success text describes the cluster, so it waits until this one passes.
-    this.#task.classList.toggle("was-solved", wasSolved());
-
-    find("#to-figure").addEventListener("click", () => box.focus({ preventScroll: true }));
-    find("#reset").addEventListener("click", () => {
-      this.#task?.classList.remove("is-solved", "was-solved");
-      rememberSolved(false);
-      this.#go({ resume: false });
-    });
-    for (const row of this.#task.querySelectorAll(".runnable")) {
-      find("button", row).addEventListener("click", () => this.#run(find("pre", row).textContent ?? ""));
+    for (const link of this.playgroundLinks) link.addEventListener("click", (event) => this.#openPlayground(event));
+    for (const button of document.querySelectorAll(".to-figure")) {
+      button.addEventListener("click", () => this.box.focus({ preventScroll: true }));
     }
+    find("#to-text").addEventListener("click", () => {
+      const text = owner.textInUse();
+      text.tabIndex = -1;
+      text.focus({ preventScroll: true });
+    });
+    find("#replay").addEventListener("click", () => owner.replay());
+    this.#pause.addEventListener("click", () => this.#togglePause());
+    this.#taps.enableHandles();
+  }
+
+  /** Whether the reader is working in the figure. */
+  get hasFocus() {
+    return this.box.contains(document.activeElement);
   }
 
   /**
    * Loads the custom element, and starts the cluster.
    * @param {string} elementUrl
+   * @param {Promise<void>} [prepared] What else the cluster has to wait for.
    */
-  async start(elementUrl) {
+  async start(elementUrl, prepared) {
     try {
-      await import(elementUrl);
-      this.#cluster.start();
+      await Promise.all([import(elementUrl), prepared]);
+      this.cluster.start();
     } catch {
       this.#onFailure();
     }
   }
 
   /**
-   * Shows a passage's stage.
-   * @param {HTMLElement} passage
-   * @param {boolean} play Whether to play the stage, instead of showing its end.
+   * Shows a copy of a still until the cluster is live.
+   * @param {Element} plate
    */
-  show(passage, play) {
-    this.#passage.classList.remove("is-current");
-    this.#passage = passage;
-    passage.classList.add("is-current");
-    for (const link of this.#playgroundLinks) link.hash = link.hash.replace(/\d+\/\d+$/, passage.dataset.stage ?? "");
-
-    clearTimeout(this.#settling);
-    if (this.#cluster.live) {
-      this.#settling = window.setTimeout(() => this.#go({ play }), SETTLE_MS);
-    } else {
-      this.#cluster.replaceChildren(find(".plate", passage).cloneNode(true));
-      this.#taps.enableHandles();
-      this.#go();
-    }
+  showStill(plate) {
+    this.cluster.replaceChildren(plate.cloneNode(true));
+    this.#taps.enableHandles();
   }
 
-  /** Opens the current passage's stage. Of the reader's changes, only those in the task can be resumed. */
-  #go({ play = false, resume = true } = {}) {
-    clearTimeout(this.#settling);
-    this.#settling = 0;
+  /**
+   * Opens a stage, and discards a tap on the previous one's still.
+   * @param {string} stage
+   * @param {{ play?: boolean, resume?: boolean }} [options]
+   */
+  go(stage, options) {
+    this.#openedCount++;
     this.#taps.take();
-    this.#report();
+    this.report();
 
-    const stage = this.#passage === this.#task ? "task" : (this.#passage.dataset.stage ?? "");
-    if (this.#cluster.matches(":defined")) this.#cluster.go(stage, { play, resume });
-    else this.#cluster.setAttribute("stage", stage);
+    if (this.cluster.matches(":defined")) this.cluster.go(stage, options);
+    else this.cluster.setAttribute("stage", stage);
   }
 
-  /** @param {string} line */
-  #run(line) {
-    if (this.#settling) this.#go();
-    this.#cluster.run(line).catch(({ message }) => this.#report(message));
+  /** Shows a message, or else the cluster's condition. */
+  report(message = this.#condition ?? "") {
+    // A screen reader would repeat a text that is written again.
+    if (this.#status.textContent !== message) this.#status.textContent = message;
+    this.#status.classList.toggle("is-solved", message === this.#status.dataset.solved);
+  }
+
+  reportSolved() {
+    this.report(this.#status.dataset.solved);
+  }
+
+  /**
+   * Shows the reason if the cluster refuses a request.
+   * @param {Promise<unknown>} request
+   */
+  reportRefusal(request) {
+    const count = this.#openedCount;
+    request.catch(({ message }) => count === this.#openedCount && this.report(message));
+  }
+
+  /**
+   * @param {string} name
+   * @param {(detail: any) => unknown} listener
+   */
+  listen(name, listener) {
+    this.cluster.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail));
   }
 
   /** @param {string} [message] */
   #onTap(message) {
     // A tap can't wait for a cluster that won't start.
     if (message && this.#progress.hidden) this.#taps.take();
-    else this.#report(message);
+    else this.report(message);
   }
 
   #onLive() {
-    if (this.#taps.focused) find("#figure").focus({ preventScroll: true });
-    // This also shows the task's Run buttons.
+    if (this.#taps.focused) this.box.focus({ preventScroll: true });
+    // This shows the controls that need a cluster.
     document.body.classList.add("is-live");
     const tap = this.#endLoading("");
-    const passage = this.#passage;
-    if (tap) this.#cluster.press(tap.label).catch(({ message }) => passage === this.#passage && this.#report(message));
+    if (tap) this.reportRefusal(this.cluster.press(tap.label));
+
+    this.cluster.watch(({ playing }) => this.#showClock(playing));
+    this.#owner.onLive?.();
   }
 
   #onFailure() {
-    if (!this.#cluster.live) this.#endLoading(this.#status.dataset.failed);
+    if (this.cluster.live) return;
+    this.#endLoading(this.#status.dataset.failed);
+    this.#owner.onFailure?.();
   }
 
   /**
@@ -132,20 +154,20 @@ export class ChapterFigure {
   #endLoading(condition) {
     this.#condition = condition;
     this.#progress.hidden = true;
-    this.#report();
+    this.report();
     return this.#taps.take();
   }
 
-  #onSolved() {
-    this.#task?.classList.add("is-solved");
-    rememberSolved(true);
-    this.#report(this.#status.dataset.solved);
+  #togglePause() {
+    const isPaused = this.#pause.classList.contains("is-paused");
+    this.reportRefusal(isPaused ? this.cluster.play() : this.cluster.pause());
   }
 
-  #report(message = this.#condition ?? "") {
-    // A screen reader would repeat a text that is written again.
-    if (this.#status.textContent !== message) this.#status.textContent = message;
-    this.#status.classList.toggle("is-solved", message === this.#status.dataset.solved);
+  /** @param {boolean} isPlaying */
+  #showClock(isPlaying) {
+    if (this.#pause.classList.contains("is-paused") !== isPlaying) return;
+    this.#pause.classList.toggle("is-paused", !isPlaying);
+    find("span", this.#pause).textContent = this.#pause.dataset[isPlaying ? "pause" : "play"] ?? "";
   }
 
   /**
@@ -153,9 +175,9 @@ export class ChapterFigure {
    * @param {MouseEvent} event
    */
   async #openPlayground(event) {
-    if (!this.#cluster.live || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    if (!this.cluster.live || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    const link = await this.#cluster.link().catch(() => this.#playgroundLinks[0].href);
+    const link = await this.cluster.link().catch(() => this.playgroundLinks[0].href);
     try {
       // By this, `web/src/widgets/guide_links.rs` knows that the link is the reader's own, and where it came from.
       sessionStorage.setItem("orrery:chapter", location.pathname + new URL(link).hash);
@@ -163,13 +185,5 @@ export class ChapterFigure {
       // Storage is blocked, so it opens like any other link.
     }
     location.assign(link);
-  }
-
-  /**
-   * @param {string} name
-   * @param {(detail: any) => unknown} listener
-   */
-  #listen(name, listener) {
-    this.#cluster.addEventListener(name, (event) => listener(/** @type {CustomEvent} */ (event).detail));
   }
 }

@@ -1,9 +1,9 @@
 // @ts-check
 // The script of the guide's pages. It runs before the body is parsed, so the layout and the theme never change after the first paint.
-import { ChapterFigure } from "./figure.js";
+import { Chapter } from "./chapter.js";
 import { keepPosition } from "./position.js";
 import { trackProgress } from "./progress.js";
-import { followReader } from "./reader.js";
+import { Story } from "./story.js";
 
 const ELEMENT_URL = new URL("../embed/orrery.js", /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
 
@@ -35,10 +35,6 @@ document.documentElement.classList.add("scripted");
 addEventListener("DOMContentLoaded", () => {
   keepPosition();
 
-  const box = document.getElementById("figure");
-  if (!box) return;
-
-  const figure = new ChapterFigure(box);
-  followReader(box, (passage, isNext) => figure.show(passage, isNext));
-  figure.start(ELEMENT_URL);
+  if (document.querySelector(".story.has-cluster")) new Story(ELEMENT_URL);
+  else if (document.querySelector(".has-cluster")) new Chapter(ELEMENT_URL);
 });

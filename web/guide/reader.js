@@ -1,5 +1,6 @@
 // @ts-check
 // Decides which passage is being read. It scrolls only to keep that passage in view when the phone is turned.
+import { find } from "./figure.js";
 
 /** Where the reader looks, as a share of the height in which the text is visible. */
 const READING_LINE = 0.5;
@@ -48,7 +49,7 @@ export function followReader(figure, onChange) {
  * Calls back when the window changes between portrait and landscape, before the scroll event that this causes.
  * @param {() => void} onTurn
  */
-function watchOrientation(onTurn) {
+export function watchOrientation(onTurn) {
   let [width, height] = [innerWidth, innerHeight];
   addEventListener("resize", () => {
     // An on-screen keyboard changes only the height.
@@ -65,15 +66,29 @@ function watchOrientation(onTurn) {
  * Returns the index of the last passage that starts above the reading line.
  * @param {HTMLElement[]} passages
  * @param {HTMLElement} figure
+ * @param {number} [share] Where that line is, as a share of the height in which the text is visible.
  */
-function passageAtLine(passages, figure) {
+export function passageAtLine(passages, figure, share) {
   const boxes = passages.map((passage) => passage.getBoundingClientRect());
-  const { left, height } = figure.getBoundingClientRect();
-  const covered = left < boxes[0].right ? height : 0;
-  const middle = covered + (innerHeight - covered) * (covered ? READING_LINE_BELOW_FIGURE : READING_LINE);
+  const covered = isAboveText(figure) ? figure.offsetHeight : 0;
+  const middle = covered + (innerHeight - covered) * (share ?? (covered ? READING_LINE_BELOW_FIGURE : READING_LINE));
 
   // Near either end of the page, the line moves toward the passages that can't be scrolled to the middle.
   const remaining = document.documentElement.scrollHeight - innerHeight - scrollY;
   const line = Math.max(Math.min(middle, boxes[0].top + 1.25 * scrollY), innerHeight - 2 * remaining);
   return Math.max(boxes.filter(({ top }) => top <= line).length - 1, 0);
+}
+
+/**
+ * Returns the height in the window above which the masthead or the figure covers the text.
+ * @param {HTMLElement} figure
+ */
+export function textTop(figure) {
+  const cover = isAboveText(figure) ? figure : find(".masthead");
+  return Math.max(cover.getBoundingClientRect().bottom, 0);
+}
+
+/** @param {HTMLElement} figure */
+function isAboveText(figure) {
+  return figure.getBoundingClientRect().left < find(".reading").getBoundingClientRect().right;
 }

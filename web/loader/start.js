@@ -113,7 +113,7 @@ const isFirst = isFirstVisit();
 const placeholder = new Placeholder(runs.then(() => Boolean(globalThis.orreryRuns?.find(""))).catch(() => false));
 
 const loader = new ModuleLoader([FILES.worker, FILES.page], newWorker, live.promise);
-const workerModules = new WorkerModules(FILES.worker, loader);
+const workerModules = new WorkerModules(FILES.worker, loader, FILES.stills?.stories);
 const pageModules = new PageModules(FILES.page, loader, downloadFailed);
 const progress = new DownloadProgress(FILES.worker.scriptBytes);
 const offline = isFigure || inside ? undefined : new OfflineDemand();
@@ -132,7 +132,7 @@ const texts = FILES.texts && fetched(FILES.texts).then((response) => response.te
 const scripts = Promise.all([script(FILES.page.script), figure, runs, styles]);
 
 /** The scene's or lesson's file, which the worker would otherwise request only after its modules have arrived. It still can if this fails. */
-const visitFile = !inside && fileOf(location.hash, FILES.scenes, FILES.late.hashes);
+const visitFile = !inside && fileOf(location.hash, FILES.scenes, FILES.late.hashes, FILES.stills?.stories);
 const prefetched = visitFile && fetchedOnce(`${FILES.late.folder}${visitFile}.${FILES.late.hashes[visitFile]}.yaml`)
   .then(async (response) => ({ [visitFile]: await response.text() }))
   .catch(() => {});
@@ -141,7 +141,7 @@ const opensFirstScreen = !location.hash && !location.search && (await isFirst);
 
 /** Returns the modules that the visit needs. That can change during the download, because the preview has Next and handles. */
 function currentVisit() {
-  const plan = planVisit(location, opensFirstScreen && !location.hash);
+  const plan = planVisit(location, opensFirstScreen && !location.hash, FILES.stills?.stories);
   const startsLater = plan.startsLater || preview.hasQueuedTap;
   return { worker: visitOf(FILES.worker, plan.worker, startsLater), page: visitOf(FILES.page, inside ? "link" : plan.page, startsLater) };
 }

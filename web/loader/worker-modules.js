@@ -1,7 +1,7 @@
 // @ts-check
 // Passes the simulator's modules to its workers. A worker can fetch a missing one itself, but only one at a time.
 import { here } from "./downloads.js";
-import { keyOfHash, visitOf } from "./visit.js";
+import { STORY_PREFIX, keyOfHash, visitOf } from "./visit.js";
 
 /** The modules of all of the page's workers. */
 export class WorkerModules {
@@ -13,8 +13,10 @@ export class WorkerModules {
   /**
    * @param {import("./visit.js").Manifest} manifest
    * @param {import("./modules.js").ModuleLoader} loader
+   * @param {import("./visit.js").Stories} [stories]
    */
-  constructor(manifest, loader) {
+  constructor(manifest, loader, stories) {
+    this.stories = stories;
     this.manifest = manifest;
     this.loader = loader;
     /** @type {{ url: string, module?: WebAssembly.Module }[]} */
@@ -85,7 +87,7 @@ export class WorkerModules {
     let isInScene = false;
 
     worker.postMessage = (/** @type {any} */ command) => {
-      const key = keyOfCommand(command, isInScene);
+      const key = this.#keyOfCommand(command, isInScene);
       if (key) {
         isInScene = key.startsWith("scene/");
         onVisit(key);
@@ -107,16 +109,20 @@ export class WorkerModules {
       });
     };
   }
-}
 
-/**
- * @param {any} command
- * @param {boolean} isInScene Whether a scene is open, which has downloaded only its own modules.
- */
-function keyOfCommand({ Boot, Scene }, isInScene) {
-  const scene = (Scene?.Play ?? Scene?.Restore)?.scene ?? Scene?.Task;
-  if (scene !== undefined) return `scene/${scene + 1}`;
+  /**
+   * @param {any} command
+   * @param {boolean} isInScene Whether a scene is open, which has downloaded only its own modules.
+   */
+  #keyOfCommand({ Boot, Scene }, isInScene) {
+    const scene = (Scene?.Play ?? Scene?.Restore)?.scene ?? Scene?.Task;
+    if (scene === undefined && !Boot) return undefined;
+    const sceneKey = scene === undefined ? undefined : `scene/${scene + 1}`;
+    if (sceneKey && sceneKey in this.manifest.visits) return sceneKey;
 
-  const key = Boot && keyOfHash(location.hash);
-  return key === "link" && !isInScene ? undefined : key;
+    // A story has no number of its own, so only the address names it.
+    const key = keyOfHash(location.hash, this.stories);
+    if (sceneKey) return key.startsWith(STORY_PREFIX) ? key : sceneKey;
+    return key === "link" && !isInScene ? undefined : key;
+  }
 }

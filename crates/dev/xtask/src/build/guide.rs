@@ -16,6 +16,7 @@ pub fn assets(site: &Files, pack: Pack) -> Result<Files> {
     let mut style = with_system_theme(&read("styles/tokens.css")?)?;
     style += &replace_once(&read("guide/guide.css")?, "inter.woff2", font)?;
     style += &read("guide/path.css")?;
+    style += &read("guide/story.css")?;
     style += &read("guide/print.css")?;
 
     // It blocks rendering, so it can't be a module. The function keeps its names out of the window.

@@ -42,7 +42,7 @@ fn explanation(choice: &SceneChoice) -> String {
 /// Renders a task. The script shows its result.
 pub(super) fn task(scene: &Scene, task: &SceneTask) -> String {
     format!(
-        r#"<h2 class="eyebrow">{heading}</h2>{text}<button type="button" id="to-figure" class="skip-link">{to_figure}</button>
+        r#"<h2 class="eyebrow">{heading}</h2>{text}<button type="button" class="skip-link to-figure">{to_figure}</button>
 <div id="result" role="status"><p class="unsolved">{unsolved}</p><p class="solved-earlier">{solved_earlier}</p>
 <p class="solved">{solved}</p>{replies}</div>
 {hint}{solution}<button type="button" id="reset">{reset}</button>"#,

@@ -67,12 +67,15 @@ pub(super) fn page(guide: &Guide<'_>, position: usize, stills: &SceneStills) -> 
 <main class="{class}">
 <header>{header}</header>
 {figure}
-<div class="reading"><p class="one-run"><b id="story-failed" hidden>{failed} </b>{one_run}</p>{intro}{passages}<div class="ending"><div class="outro">{outro}</div>{answers}{onward}</div></div>
-<template id="goal-failed"><p>{goal_failed}</p></template>
+<div class="reading"><div id="doing" role="status" data-showing="{showing}" data-catching-up="{catching_up}"><p></p></div>
+<p class="one-run"><b id="story-failed" hidden>{failed} </b>{one_run}</p>{intro}{passages}<div class="ending"><div class="outro">{outro}</div>{answers}{onward}</div></div>
+<template id="goal-failed" data-role="failure"><p>{goal_failed}</p></template>
 </main>"#,
         site = t!("course-guide-site"),
         learn = t!("course-guide-learn"),
         playground = t!("course-guide-playground-short"),
+        showing = t!("course-guide-showing"),
+        catching_up = t!("course-guide-catching-up"),
         failed = t!("course-guide-story-failed"),
         one_run = t!("course-guide-one-run"),
         intro = blocks(&scene.chapter.intro),
