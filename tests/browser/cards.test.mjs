@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advance, advanceUntil } from "./clock.mjs";
-import { keys } from "./hands.mjs";
-import { assertQuiet, close, open, violations } from "./harness.mjs";
+import { drop, keys } from "./hands.mjs";
+import { assertQuiet, close, open, play, violations } from "./harness.mjs";
 
 after(close);
 
@@ -101,4 +101,29 @@ test("in a step without cards, typing makes room, output and Next move nothing, 
   await page.locator("#close-output").click();
   await page.locator(".stage-card").waitFor({ state: "detached" });
   assert.deepEqual((await page.evaluate(measure)).diagram, before.diagram);
+});
+
+const FAILING_SCENE = `apiVersion: orrery.dev/v1
+kind: Scenario
+metadata: {name: typos}
+scene:
+  steps:
+  - {text: None of these Pods exists., run: kubectl delete pod first second third fourth}
+`;
+
+test("in a step without cards, a long error waits for Show output", async () => {
+  const { page } = await play();
+  await drop(page, { "typos.yaml": FAILING_SCENE });
+  const showOutput = page.getByRole("button", { name: "Show output" });
+  const card = page.locator(".stage-card");
+  await advanceUntil(page, showOutput);
+  assert.equal(await card.count(), 0);
+
+  await showOutput.click();
+  assert.match(await card.innerText(), /"first".*"fourth"/s);
+  assert.equal(await showOutput.count(), 0);
+
+  await page.locator("#close-output").click();
+  await card.waitFor({ state: "detached" });
+  await showOutput.waitFor();
 });
