@@ -23,6 +23,7 @@ mod problems;
 mod questions;
 mod replay;
 mod saving;
+mod stories;
 mod subject;
 mod time_travel;
 mod true_pictures;

@@ -135,9 +135,15 @@ impl Story {
         }
     }
 
-    /// Returns whether the stage that the reader has reached is prepared, so that they can act.
+    /// Returns whether the reader can act: the stage that they have reached is prepared, and no
+    /// solution is under way that they could get in the way of.
     pub fn is_ready(&self) -> bool {
-        self.openings.len() > self.reached && !matches!(self.phase, Phase::Preparing)
+        let is_busy = match &self.phase {
+            Phase::Preparing => true,
+            Phase::Goal { shown_at, .. } => shown_at.is_some() && !self.is_stage_done(),
+            Phase::Prepared => false,
+        };
+        self.openings.len() > self.reached && !is_busy
     }
 
     /// Returns whether the current stage has nothing left to do.
@@ -173,6 +179,7 @@ impl Story {
         let is_open = self.attempt().is_some_and(|it| it.status().state == GoalState::Open);
         let goal = scene.steps[self.stage()].goal.as_ref();
         if is_open
+            && self.is_ready()
             && self.actions.is_empty()
             && let Some(button) = goal.and_then(|goal| goal.buttons.get(button))
         {

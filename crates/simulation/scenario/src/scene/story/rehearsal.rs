@@ -1,7 +1,7 @@
 //! Plays a story on a cluster of its own, without a page, and notes each sentence that is false.
 
 use base::{BTreeMap, Duration, Instant};
-use cluster::Cluster;
+use cluster::{Cluster, Command};
 use protocol::{GoalState, GoalStatus};
 
 use super::{Story, StoryEvent};
@@ -78,6 +78,18 @@ impl<'a> StoryRehearsal<'a> {
         self.story.perform(actions, self.cluster.now());
     }
 
+    /// Presses a button of the current goal.
+    pub fn press(&mut self, button: usize) {
+        self.story.press(self.scene, button, self.cluster.now());
+    }
+
+    /// Enters a command of the reader's at once, as a handle does.
+    pub fn enter(&mut self, command: Command) {
+        let words = TimelineEvent::of(&command).map_or_else(|| command.words(), |it| it.words());
+        self.transcript.push_str(&format!("> {words}\n"));
+        self.cluster.command(command);
+    }
+
     /// Plays until a condition holds, or for at most `duration`. Returns whether it holds.
     pub fn wait_for(&mut self, duration: Duration, holds: impl Fn(&Story) -> bool) -> bool {
         let end = self.cluster.now() + duration;
@@ -103,15 +115,20 @@ impl<'a> StoryRehearsal<'a> {
             let event = self.story.next_event(self.scene, &world);
             self.check_stage();
             match event {
-                Some(StoryEvent::Perform(action)) => self.enter(&action),
+                Some(StoryEvent::Perform(action)) => self.enter_action(&action),
                 Some(StoryEvent::Goal(status)) => self.note(status),
-                Some(StoryEvent::Opened(_)) => {}
+                Some(StoryEvent::Opened(stage)) => self.note_opening(stage),
                 None => return,
             }
         }
     }
 
-    fn enter(&mut self, action: &TimelineEvent) {
+    fn note_opening(&mut self, stage: usize) {
+        let time = crate::format_span(self.cluster.since_start());
+        self.transcript.push_str(&format!("# Stage {} opens at {time}.\n", stage + 1));
+    }
+
+    fn enter_action(&mut self, action: &TimelineEvent) {
         let Some(command) = action.command() else { return };
         self.transcript.push_str(&format!("$ {}\n", action.words()));
         self.sessions.insert(self.cluster.sessions(), self.story.stage());
