@@ -20,6 +20,8 @@ const STAGE_END_MS = 250;
 /** The steps with the most motion: an opened component, requests through a Service, a rollout, and two futures. */
 const BUSY_STEPS = ["#scene/scheduler", "#scene/service/2", "#scene/deployment/2", "#scene/deployment/4"];
 
+const STORY = "guide/story/";
+
 /** Each benchmark by name. */
 export const SCENE_BENCHMARKS = {
   "slow-scene": slowScene,
@@ -28,11 +30,18 @@ export const SCENE_BENCHMARKS = {
   "slow-lesson": slowContent("#lesson/labels", "#still.has-preview"),
   "next-scene": nextScene,
   "scene-frames": sceneFrames,
+  "slow-story": slowStory,
+  "story-frames": storyFrames,
 };
 
 /** @param {Build} build */
 async function hasStills(build) {
   return (await fetch(`${build.url}guide/labels/`, { method: "HEAD" })).ok;
+}
+
+/** @param {Build} build */
+async function hasStory(build) {
+  return (await fetch(build.url + STORY, { method: "HEAD" })).ok;
 }
 
 /** @param {Build} build */
@@ -79,6 +88,55 @@ function slowContent(address, selector) {
       });
     return serveSlowly(build.url, visit);
   };
+}
+
+/**
+ * Measures a first visit to the story at 1.6 Mbit/s: until its picture is painted, and until a press on that picture's handle has worked.
+ * @param {Build} build
+ * @param {number} slowdown
+ * @returns {Promise<{ wait_s: number, command_s: number }>}
+ */
+async function slowStory(build, slowdown) {
+  if (!(await hasStory(build))) {
+    const { wait_s } = await SCENE_BENCHMARKS["slow-chapter"](build, slowdown);
+    return { wait_s, command_s: (await slowScene(build, slowdown)).wait_s };
+  }
+
+  /** @param {string} url */
+  const visit = (url) =>
+    Profile.once(slowdown, async (/** @type {Page} */ page) => {
+      await page.addInitScript(timePaint, ".still-drawing");
+      await page.goto(url + STORY, { waitUntil: "commit" });
+      const wait_s = await page.evaluate(() => Reflect.get(globalThis, "paintedSeconds"));
+
+      await page.locator("#figure .wide-layout [data-handle][role=button]").click();
+      const shown = await page.waitForFunction(timeShownCommand, undefined, { polling: "raf" });
+      return { wait_s, command_s: Number(await shown.jsonValue()) };
+    });
+  return serveSlowly(build.url, visit);
+}
+
+/** Runs in the page. Returns the time since navigation, once the live figure shows a command. */
+function timeShownCommand() {
+  const frame = document.querySelector("orrery-cluster")?.shadowRoot?.querySelector("iframe");
+  return frame?.contentDocument?.querySelector(".present-last code") && performance.now() / 1000;
+}
+
+/**
+ * Measures the frame rate during the story's last goal, which has the most Pods and customers.
+ * @param {Build} build
+ * @param {number} slowdown
+ */
+async function storyFrames(build, slowdown) {
+  if (!(await hasStory(build))) return sceneFrames(build, slowdown);
+
+  return Profile.once(1, async (/** @type {Page} */ page) => {
+    await page.goto(build.url + STORY);
+    await page.keyboard.press("End");
+    await page.locator("#try-again").click();
+    await page.locator("orrery-cluster").evaluate((cluster) => new Promise((resolve) => cluster.addEventListener("ready", resolve)));
+    return frameRate(page, slowdown);
+  });
 }
 
 /**

@@ -13,6 +13,9 @@ const CASES = [
   ["#scene/9/1/2", "scene/9", "scene/9", true],
   ["?embed&bare#scene/9", "scene/9", "scene/9", true],
   ["#cluster/pod/2/3", "link", "scene/pod", true],
+  ["?embed&bare#scene/13.abc.xyz/1/1", "scene/guide-story", "scene/guide-story"],
+  ["?embed&bare#scene/13.abc.xyz/2/1", "scene/guide-story", "scene/guide-story", true],
+  ["#cluster/13.abc.xyz/2/1", "link", "scene/guide-story", true],
   ["#lesson/job/2", "lesson/job", "lesson/job"],
   ["?embed", "scene", ""],
   ["?embed&terminal", "link", "link"],
@@ -20,7 +23,7 @@ const CASES = [
 
 for (const [address, page, worker, startsLater = false] of CASES) {
   test(`the visit of "${address}"`, () => {
-    assert.deepEqual(planVisit(new URL(address, "https://site.example/"), false), { page, worker, startsLater });
+    assert.deepEqual(planVisit(new URL(address, "https://site.example/"), false, { story: "c.xyz" }), { page, worker, startsLater });
   });
 }
 

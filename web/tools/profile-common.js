@@ -1,6 +1,6 @@
 // @ts-check
 // node profile-common.js FOLDER SHARD SHARDS
-// Plays each scene, and does what other visitors commonly do in their first seconds. Writes the worker functions that each visit calls
+// Plays each scene and story, and does what other visitors commonly do in their first seconds. Writes the worker functions that each visit calls
 // to FOLDER/profile-SHARD.json. SHARDS processes share the visits, and SHARD counts from 0.
 // FOLDER is as for rehearse.js, with the lazily loaded files in `late/`. Anything else works too, but on a first visit
 // it waits for the modules that it calls.
@@ -9,6 +9,7 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { visitWithRandomTiming } from "./random-timing.js";
 import { EVICTION_US, SCENES, exploreScene } from "./scene-visit.js";
+import { STORIES, StoryReader } from "./story-visit.js";
 import { VirtualWorker, bundle } from "./virtual-worker.js";
 import { FAST_MS, SLOW_MS, Visitor, WAIT_MS, subscription } from "./visitor.js";
 
@@ -279,6 +280,23 @@ function profileScene(index) {
 }
 
 /**
+ * A story starts with its first goal, if its first stage has one, because the reader can press that before the cluster is live.
+ * @param {import("./story-visit.js").StoryFile} story
+ * @returns {Profile}
+ */
+function profileStory(story) {
+  const link = arrive({ File: story.text }).latest.Redirected;
+  instances.length = 0;
+
+  const readers = [FAST_MS, SLOW_MS].map((clockReadMs) => new StoryReader(arrive({ Share: link }, { clockReadMs }), story, clockReadMs === FAST_MS));
+  for (const reader of readers) reader.playStage();
+  const start = functionsCalled();
+
+  for (const reader of readers) reader.finish();
+  return { keys: [`scene/guide-${story.name}`], start, all: functionsCalled() };
+}
+
+/**
  * Runs a command while a stage opens and while it plays. A slow device reports its progress, and makes commands wait.
  * @param {Visitor} visitor
  * @param {number} clockReadMs
@@ -304,6 +322,7 @@ function profileBenchmark() {
 }
 
 const jobs = [profilePlayground, profileLessons, profileLinks, profileBenchmark, ...SCENES.map((_, index) => () => profileScene(index))];
+jobs.push(...STORIES.map((story) => () => profileStory(story)));
 const profiles = jobs.filter((_, index) => index % Number(shards) === Number(shard)).map((job) => {
   instances.length = 0;
   return job();

@@ -153,10 +153,11 @@ function itemsOf({ diagrams, latest }) {
 /**
  * Returns the enabled handles of the diagram on screen, as `protocol::Handle`.
  * @param {Visitor} visitor
+ * @param {(item: any) => boolean} isWanted Selects the items.
  * @returns {any[]}
  */
-function handlesOf(visitor) {
-  const items = itemsOf(visitor);
+export function handlesOf(visitor, isWanted = () => true) {
+  const items = itemsOf(visitor).filter(isWanted);
   const handles = items.flatMap((item) => item.handles ?? []).filter(({ effect }) => effect.Disabled === undefined);
   return [...handles, ...items.filter((item) => item.is_deletable).map(deleteHandle)];
 }
@@ -173,7 +174,7 @@ function deleteHandle({ key, name, namespace }) {
  * @param {Visitor} visitor
  * @param {any} handle
  */
-function activate(visitor, handle) {
+export function activate(visitor, handle) {
   const { worker } = visitor;
   const { Fault, Slide } = handle.effect;
 

@@ -94,6 +94,8 @@ pub fn definition(case: &Case) -> (Vec<Metric>, Measure) {
             numbers(&driver.interaction(case)?, &["p75_ms"])
         }),
         SceneFrames => (vec![frames, cost("scene-frames, p95", "ms")], frame_rate),
+        SlowStory => (vec![seconds, cost("slow-story, first handle", "s")], visit),
+        StoryFrames => (vec![frames, cost("story-frames, p95", "ms")], frame_rate),
     }
 }
 

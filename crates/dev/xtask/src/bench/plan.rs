@@ -80,11 +80,16 @@ pub enum Benchmark {
     NextScene,
     /// The frame rate of the busiest scenes. Without scenes, that of [`Benchmark::Frames`].
     SceneFrames,
+    /// A first visit to the guide's story at 1.6 Mbit/s, until its picture appears and until its first
+    /// handle works. Without the story, [`Benchmark::SlowChapter`] and [`Benchmark::SlowScene`].
+    SlowStory,
+    /// The frame rate of the story's last goal. Without the story, [`Benchmark::SceneFrames`].
+    StoryFrames,
 }
 
 impl Benchmark {
     /// Every benchmark with its name.
-    pub const ALL: [(&str, Benchmark); 24] = [
+    pub const ALL: [(&str, Benchmark); 26] = [
         ("startup", Benchmark::Startup),
         ("rollout", Benchmark::Rollout),
         ("node-loss", Benchmark::NodeLoss),
@@ -109,6 +114,8 @@ impl Benchmark {
         ("slow-lesson", Benchmark::SlowLesson),
         ("next-scene", Benchmark::NextScene),
         ("scene-frames", Benchmark::SceneFrames),
+        ("slow-story", Benchmark::SlowStory),
+        ("story-frames", Benchmark::StoryFrames),
     ];
 
     /// The group `waits`: what a visitor or a teacher waits for.
@@ -122,14 +129,16 @@ impl Benchmark {
         Benchmark::Grading,
     ];
 
-    /// The group `scenes`: the lecture.
-    pub const SCENES: [Benchmark; 6] = [
+    /// The group `scenes`: the lecture and the guide.
+    pub const SCENES: [Benchmark; 8] = [
         Benchmark::SlowScene,
         Benchmark::SlowPicture,
         Benchmark::SlowChapter,
         Benchmark::SlowLesson,
         Benchmark::NextScene,
         Benchmark::SceneFrames,
+        Benchmark::SlowStory,
+        Benchmark::StoryFrames,
     ];
 
     /// Returns whether it uses the whole page in Chromium, instead of only the worker.

@@ -21,6 +21,7 @@ const CONTENT_READERS: &[(&[&str], &[&str])] = &[
         &["lessons/", "incidents/", "exam/", "archive/", "lecture/", "course.yaml", "exam.yaml"],
         &["lessons", "scenario", "session"],
     ),
+    (&["guide/"], &["course", "scenario", "session"]),
     (&["examples/", "diagram-examples/"], &["session"]),
 ];
 
