@@ -78,10 +78,10 @@ const SCREENS = [
     await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
     await press(page, "Learn");
   }],
-  ["the incidents", (page) => page.getByRole("button", { name: /^Incidents/ }).click()],
+  ["a section of the path", (page) => page.locator(".path-section > summary", { hasText: "Networking" }).click()],
   ["the practice exam", (page) => press(page, "Practice exam")],
   ["a lesson", async (page) => {
-    await page.getByRole("button", { name: /^Lessons \d/ }).click();
+    await page.getByRole("button", { name: /^Learning path \d/ }).click();
     await page.getByRole("button", { name: /^Self-healing/ }).click();
     await page.locator(".lesson .prose").waitFor();
     await page.getByRole("heading", { name: "Self-healing" }).waitFor();
@@ -204,7 +204,7 @@ test("the tabulator goes through everything once, part by part, and one sees whe
   const parts = stops.map(({ part }) => part).filter((part, i, all) => part !== all[i - 1]);
   assert.deepEqual(parts, ["header", "tab-bar", "pane", "divider", "diagram-bar", "outline", "stage", "timeline"]);
   const names = stops.map(({ name }) => name);
-  for (const name of ["Playground", "Learn", "Teach", "My cluster", "Break something", "Share", "More", "Terminal", "Details", "Start with the guide", "Cluster", "Nodes", "Diagram options", "Pause"]) {
+  for (const name of ["Playground", "Learn", "Teach", "My cluster", "Break something", "Share", "More", "Terminal", "Details", "Start with the story", "Cluster", "Nodes", "Diagram options", "Pause"]) {
     assert.ok(names.includes(name), `${name} is not reached: ${names.join(" | ")}`);
   }
 });

@@ -59,7 +59,7 @@ test("a step's task is in sight without scrolling, and its summary leads to it",
   assertQuiet(opened);
 });
 
-test("after a lesson, Play has the user's own cluster and Learn offers to continue", async () => {
+test("after a lesson, Play has the user's own cluster and Learn resumes the lesson", async () => {
   const opened = await play("", LAPTOP);
   const { page } = opened;
   const { title, steps } = lessonFile("service");
@@ -71,14 +71,15 @@ test("after a lesson, Play has the user's own cluster and Learn offers to contin
   await advanceUntil(page, secondStep);
 
   await press(page, "Learn");
-  await page.locator(".course-banner").getByRole("heading", { name: title }).waitFor();
-  assert.deepEqual(await page.locator(".card.started").allTextContents(), [`${title}Step 2`]);
+  const started = page.locator(".card.started");
+  await started.waitFor();
+  assert.deepEqual(await started.allTextContents(), [`${title}Step 2Practice`]);
 
   await door(page, "Playground");
   await waitForOutline(page, "the user's Pod", (/** @type {unknown[]} */ items) => podsOf(items).some((/** @type {{name: string}} */ pod) => pod.name.startsWith("mine-")));
 
   await press(page, "Learn");
-  await press(page, "Continue at step 2");
+  await started.click();
   await advanceUntil(page, secondStep);
   assertQuiet(opened);
 });

@@ -123,7 +123,7 @@ test("a presentation link keeps its bookmark, and a progress code its incident",
   await press(page, "Learn");
   await page.getByLabel("Enter a progress code").fill(fixture("progress-code.txt").trim());
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /^Incidents 1\// }).waitFor();
+  await page.getByRole("button", { name: /^Learning path 1\// }).waitFor();
 
   await present(page);
   await page.keyboard.press("PageDown");
@@ -197,7 +197,10 @@ test("the guide of d3f79be5 keeps its addresses and its solved chapter", async (
   await context.addInitScript((stored) => void Object.assign(localStorage, stored), stored);
   const page = await context.newPage();
   await page.goto(`${base}guide/`);
-  assert.equal(await page.getByRole("link", { name: "Task solved" }).getAttribute("href"), "labels/");
+  assert.equal(await page.locator("a.is-done").getAttribute("href"), "labels/");
+
+  await page.goto(`${base}#learn`);
+  assert.equal(await page.locator(".card.done").getAttribute("href"), "guide/labels/");
 });
 
 test("an article for d3f79be5 opens its stage, starts its task and presses a handle", async () => {

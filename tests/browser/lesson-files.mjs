@@ -29,10 +29,11 @@ export function lessonFile(name) {
 }
 
 /**
- * Returns the names of all lessons and incidents, in the order of the Learn page.
+ * Returns the names of all lessons and then all incidents, each in the order of the learning path.
  * @returns {string[]}
  */
 export function courseOrder() {
-  const { tracks, incidents } = load(readFileSync(new URL("course.yaml", CONTENT), "utf8"));
-  return [...tracks.flatMap(({ lessons }) => Object.keys(lessons ?? {})), ...Object.keys(incidents)];
+  const { sections } = load(readFileSync(new URL("course.yaml", CONTENT), "utf8"));
+  const units = sections.flatMap((section) => section.units);
+  return ["lessons", "incidents"].flatMap((field) => units.flatMap((unit) => Object.keys(unit[field] ?? {})));
 }

@@ -60,13 +60,11 @@ test("an incident that is repaired by pointer is marked, and a code carries the 
   const opened = await repair("nothing-new-starts", click);
   const { page } = opened;
   const assertDone = async (page) => {
-    await click(page, /^Incidents 1\//);
+    await click(page, /^Learning path 1\//);
     await button(page, `${lessonFile("nothing-new-starts").title} done`).first().waitFor();
   };
   await press(page, "Learn");
   await assertDone(page);
-  const networking = page.locator(".course-grid > section", { has: page.getByRole("heading", { name: "Networking" }) });
-  assert.deepEqual(await networking.locator("h3").allTextContents(), ["Beginner", "Intermediate", "Advanced"]);
   const code = await page.locator(".lesson code").textContent();
   assertQuiet(opened);
   await opened.release();
@@ -209,7 +207,7 @@ test("a whole lesson: a prediction, a step that is lost and begun again, questio
   await next(clean);
   await solve(page);
   await advanceUntil(page, page.getByText("Done.", { exact: true }));
-  await click(page, "Next lesson");
+  await click(page, /^Next$/);
   await page.getByRole("heading", { name: lessonFile("cronjob").title }).waitFor();
   assertQuiet(opened);
 });
@@ -272,6 +270,7 @@ test("no lesson is lost for another one, and the Back button leads through all o
   await click(page, /^Self-healing/);
   await heading(second.heading);
   await press(page, "Learn");
+  await page.getByRole("heading", { name: "Workloads" }).click();
   await click(page, job.title);
   await heading(job.steps[0].heading);
   await press(page, "Previous cluster");

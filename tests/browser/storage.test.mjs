@@ -211,6 +211,7 @@ test("a lesson that can't be downloaded is reported, and opens on the next click
   await mark(page, "own");
   await context.route(/late-/, (route) => route.abort());
   await press(page, "Learn");
+  await page.getByRole("heading", { name: "Workloads" }).click();
   const { title } = lessonFile("job");
   const lesson = page.getByRole("button", { name: title });
   await lesson.click();

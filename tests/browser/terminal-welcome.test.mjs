@@ -55,7 +55,7 @@ test("every offered command works, and the welcome scrolls away with the output"
 
   await page.locator("#command:focus").press("ArrowUp");
   assert.equal(await page.locator("#command").inputValue(), await offers[2].textContent());
-  assert.equal((await page.request.get(await page.getByRole("link", { name: "Start with the guide" }).evaluate((link) => link.href))).status(), 200);
+  assert.equal((await page.request.get(await page.getByRole("link", { name: "Start with the story" }).evaluate((link) => link.href))).status(), 200);
 
   await type(page, "seq 50");
   await printed(page, "50");
