@@ -30,10 +30,11 @@ impl Destination {
         }
     }
 
-    /// Returns the tab from which the destination is reached. Components open from the Cluster diagram.
+    /// Returns the tab from which the destination is reached. A diagram without a tab belongs to
+    /// the Cluster diagram, from which components open.
     pub fn tab(self) -> Destination {
         match self.view() {
-            Some(view) if view.row().place == TabPlace::Component => {
+            Some(view) if matches!(view.row().place, TabPlace::Component | TabPlace::Unlisted) => {
                 Destination::Diagram(View::Cluster)
             }
             _ => self,
@@ -95,7 +96,7 @@ impl Destination {
             View::DaemonSet => icon::DAEMON_SET,
             View::Job => icon::JOB,
             View::CronJob => icon::CLOCK,
-            View::Service => icon::SERVICE,
+            View::Service | View::Shop => icon::SERVICE,
             View::Labels => icon::TAG,
             View::NetworkPolicies => icon::FENCE,
             View::Ingress => icon::INGRESS,
@@ -106,7 +107,7 @@ impl Destination {
             View::Rbac => icon::KEY,
             _ => match view.row().place {
                 TabPlace::Beside(first) => Destination::Diagram(first).icon(),
-                TabPlace::First | TabPlace::Component => icon::COMPONENT,
+                TabPlace::First | TabPlace::Component | TabPlace::Unlisted => icon::COMPONENT,
             },
         }
     }

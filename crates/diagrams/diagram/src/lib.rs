@@ -43,7 +43,7 @@ pub use painter::{Class, NameBox, Painter, Run, Shape};
 pub use scale::{PROJECTED_SCALE, at_scale, fill, fill_half, fill_stage, scale_for, stage_size};
 pub use scene::{
     Emphasis, Emphasized, Figure, Folding, LeftOut, Link, LinkTarget, Missing, Part, PlacedKnob,
-    Scene, ShownField, Size, Way, along,
+    PulseStyle, Scene, ShownField, Size, Way, along,
 };
 pub use shapes::{Knob, pod_status};
 pub use svg::{STYLE, markup, svg, svg_text};
@@ -59,5 +59,6 @@ i18n::catalog!(
     "diagram-inside-controllers",
     "diagram-inside-pods",
     "diagram-inside-requests",
+    "diagram-shop",
     "diagram-workloads"
 );

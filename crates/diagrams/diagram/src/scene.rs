@@ -92,6 +92,16 @@ pub enum Folding {
     Counts,
 }
 
+/// How a scene's pulses look and move.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum PulseStyle {
+    /// Small and quick, for a diagram that is about something else.
+    #[default]
+    Brisk,
+    /// Large and slow, for a diagram whose reader follows each one.
+    Calm,
+}
+
 /// A laid-out diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
@@ -103,6 +113,8 @@ pub struct Scene {
     pub parts: Vec<Part>,
     /// The routes that pulses follow.
     pub ways: Vec<Way>,
+    /// How those pulses look and move.
+    pub pulse_style: PulseStyle,
     /// The grid cells, for diagrams that have a grid.
     pub cells: Option<Rc<Cells>>,
     /// How much detail was given up for lack of space.
@@ -114,7 +126,7 @@ pub struct Scene {
     /// The counts of left-out objects that a caption gives, because there is no room for their
     /// buttons.
     pub(crate) caption_counts: Vec<Overflow>,
-    /// The places of counts that stand for the items with these keys.
+    /// The places, such as counts, that stand for the items with these keys.
     pub(crate) counted_in: Vec<(Area, Vec<Key>)>,
     pub(crate) name_area: Option<Area>,
     /// Whether the layout has a footer, which is the only place that shows a summary's cause.

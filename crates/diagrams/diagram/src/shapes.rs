@@ -28,6 +28,8 @@ use crate::painter::{Painter, n};
 
 /// The usual size of the status dot that stands for a Pod when there is no space for its name.
 pub const DOT_SIZE: f64 = 14.0;
+/// The number of `version-N` classes in `shapes.css`.
+pub const VERSION_COLORS: i64 = 4;
 /// The width and height of a chip, which is the symbol of such a dot.
 pub const CHIP: (f64, f64) = (DOT_SIZE, DOT_SIZE);
 

@@ -6,13 +6,14 @@ use api::authorization::v1::ResourceAttributes;
 use api::core::v1::{PersistentVolume, Pod, Service};
 use api::object::{Key, KindInfo};
 use api::rbac::v1::Subject;
-use base::{BTreeMap, Instant};
+use base::{BTreeMap, Instant, Str};
+use cluster::RequestOutcome;
 use diagnosis::fixes::Repair;
 use diagnosis::inside::{DiskEntry, LeftBehind, RunningContainer};
 use diagnosis::problems::{Problem, Report, Watchlist};
 use diagnosis::verdict::Connectivity;
 use network::{Call, Certificate, IpAddr, SocketAddr, Trace};
-use protocol::{Answer, Help, Verdict};
+use protocol::{Answer, Help, Requests, Verdict};
 
 use crate::inspect::Write;
 
@@ -33,7 +34,7 @@ pub struct Assumption {
     /// The namespace and name of that object.
     pub key: Key,
     /// What was assumed.
-    pub message: base::Str,
+    pub message: Str,
 }
 
 /// Read access to the cluster's internal state, implemented by the code that runs the cluster.
@@ -95,6 +96,22 @@ pub trait Facts {
         Connectivity::Untested
     }
 
+    /// Returns the number of requests from Pods and from outside the cluster, and how many failed.
+    fn request_counts(&self) -> Requests {
+        Requests::default()
+    }
+
+    /// Returns the latest of those requests, oldest first.
+    fn latest_requests(&self) -> Vec<&RequestOutcome> {
+        Vec::new()
+    }
+
+    /// Returns the endpoints that a node's iptables rules choose from for a client's connection to a
+    /// Service's address.
+    fn routed_to(&self, _node: &str, _client: IpAddr, _service: SocketAddr) -> Vec<SocketAddr> {
+        Vec::new()
+    }
+
     /// Returns whether the API server would allow a request by the subject of a role binding.
     fn is_allowed(&self, _subject: &Subject, _request: ResourceAttributes) -> Option<bool> {
         None
@@ -154,6 +171,12 @@ pub trait Facts {
     /// Returns the entries of a volume's top directory, or `None` if they are unknown. `node` is the
     /// node to look on if the volume is a directory of its host.
     fn files_on(&self, _volume: &PersistentVolume, _node: &str) -> Option<Vec<DiskEntry>> {
+        None
+    }
+
+    /// Returns the text of a file, whose path starts at the top of a volume. `node` is as for
+    /// [`Facts::files_on`].
+    fn text_on(&self, _volume: &PersistentVolume, _node: &str, _path: &str) -> Option<&Str> {
         None
     }
 

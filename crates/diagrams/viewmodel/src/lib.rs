@@ -75,6 +75,7 @@ i18n::catalog!(
     "viewmodel-application",
     "viewmodel-workloads",
     "viewmodel-network",
+    "viewmodel-shop",
     "viewmodel-config",
     "viewmodel-handles",
     "viewmodel-cluster",

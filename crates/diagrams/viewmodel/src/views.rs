@@ -9,7 +9,7 @@ use api::core::v1::{Event, Pod, Service};
 use api::object::Key;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeSet, Instant};
-use network::{Hop, HopKind, Outcome, Trace};
+use network::{Outcome, Trace};
 use protocol::{Answer, Choice, Found, GridOptions, LogLine, Subscription, Tone, View, ViewFrame};
 
 use self::open::Open;
@@ -128,6 +128,7 @@ impl Views {
     /// Records a network request sent by a Pod.
     pub fn request(&mut self, now: Instant, from: &Key, trace: &Trace) {
         self.now = now;
+        self.refresh(View::Shop);
         self.traffic.note_refusal(now, Some(from), trace);
         let service = self.service_asked(trace);
         self.traffic.calls.note(&self.world, now, from, service.as_ref(), trace);
@@ -157,6 +158,7 @@ impl Views {
     /// Records a network request sent by an external client.
     pub fn external_request(&mut self, now: Instant, trace: &Trace) {
         self.now = now;
+        self.refresh(View::Shop);
         self.traffic.note_refusal(now, None, trace);
         if let Some(open) = find(&mut self.open, View::Service)
             && is_sent_from_outside(&self.world, &open.about.key, trace)
@@ -184,13 +186,7 @@ impl Views {
 
     /// Returns the Service whose cluster IP the request was sent to.
     pub fn service_asked(&self, trace: &Trace) -> Option<Key> {
-        // Skip the hops of the DNS lookup, which come first.
-        let resolved = |hop: &Hop| matches!(hop.what, HopKind::Resolve { .. });
-        let from = trace.hops.iter().rposition(resolved).map_or(0, |at| at + 1);
-        let to = trace.hops[from..].iter().find_map(|hop| match &hop.what {
-            HopKind::Tables { to, .. } | HopKind::Nowhere { to } => Some(to.ip().to_string()),
-            _ => None,
-        })?;
+        let to = trace.sent_to()?.ip().to_string();
 
         // Check the Service being shown first, to avoid scanning all Services.
         if let Some(key) = self.service_shown()

@@ -261,6 +261,20 @@ impl Trace {
         }
     }
 
+    /// Returns the hops after those of the DNS lookup, which come first.
+    pub fn hops_after_lookup(&self) -> &[Hop] {
+        let is_lookup = |hop: &Hop| matches!(hop.what, HopKind::Resolve { .. });
+        &self.hops[self.hops.iter().rposition(is_lookup).map_or(0, |at| at + 1)..]
+    }
+
+    /// Returns the address that the request had before any node's rules translated it.
+    pub fn sent_to(&self) -> Option<SocketAddr> {
+        self.hops_after_lookup().iter().find_map(|hop| match &hop.what {
+            HopKind::Tables { to, .. } | HopKind::Nowhere { to } => Some(*to),
+            _ => None,
+        })
+    }
+
     /// Returns the DNS response to each of the call's questions.
     pub fn answers(&self) -> &[dns::Answer] {
         let found = self.hops.iter().find_map(|hop| match &hop.what {

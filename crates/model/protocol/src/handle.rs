@@ -72,6 +72,8 @@ pub enum HandleKind {
     AddBinding,
     RemoveBinding,
     Cordon,
+    /// Runs another unmanaged Pod on a node.
+    StartPod,
     /// Stops a component, or cuts a connection.
     Unplug,
     Plug,
@@ -134,6 +136,7 @@ kind_names! {
     AddBinding => "addBinding",
     RemoveBinding => "removeBinding",
     Cordon => "cordon",
+    StartPod => "startPod",
     Unplug => "unplug",
     Plug => "plug",
     Power => "power",

@@ -20,6 +20,7 @@ pub mod node_resources;
 pub mod pod;
 pub mod rbac;
 pub mod service;
+pub mod shop;
 pub mod statefulset;
 pub mod storage;
 
@@ -141,6 +142,8 @@ pub enum Model {
     // The application map.
     #[serde(deserialize_with = "modules::Application::read")]
     Application(application::MapItem),
+    #[serde(deserialize_with = "modules::Shop::read")]
+    Shop(Box<shop::Part>),
     // The insides of components.
     Frame(Box<inside::Frame>),
     #[serde(deserialize_with = "modules::ApiServer::read")]

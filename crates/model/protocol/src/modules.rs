@@ -109,6 +109,7 @@ modules! {
     NAMESPACE: Namespace = "namespace";
     APPLICATION: Application = "application";
     RBAC: Rbac = "rights";
+    SHOP: Shop = "shop";
     API_SERVER: ApiServer = "inside-apiserver";
     ETCD: Etcd = "inside-etcd";
     CONTROLLERS: Controllers = "inside-controllers";

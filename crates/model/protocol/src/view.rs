@@ -46,6 +46,8 @@ pub enum View {
     Rbac,
     /// The Application map: all workloads, and the calls between them.
     Application,
+    /// One namespace as its customers see it, with every request that was served or turned away.
+    Shop,
     /// The API server: the stages of one request.
     ApiServer,
     /// etcd: the latest revisions, and the members that stored one.
@@ -90,10 +92,12 @@ pub enum TabPlace {
     Beside(View),
     /// It has no tab, and opens from a component in the Cluster diagram.
     Component,
+    /// It has no tab and isn't in the gallery. Scenes and links open it by its name.
+    Unlisted,
 }
 
 /// All diagrams in course order.
-pub static ROWS: [Row; 29] = [
+pub static ROWS: [Row; 30] = [
     row(
         View::Cluster,
         "cluster",
@@ -263,6 +267,12 @@ pub static ROWS: [Row; 29] = [
             msg!("view-application-question"),
             msg!("view-application-empty"),
         ],
+    ),
+    row(
+        View::Shop,
+        "shop",
+        TabPlace::Unlisted,
+        [msg!("view-shop-title"), msg!("view-shop-question"), msg!("view-shop-empty")],
     ),
     row(
         View::ApiServer,

@@ -267,7 +267,7 @@ impl Cluster {
         let sent = self.begin_unattended_request(&call, Some(command));
         Ok(sent.inspect(|trace| {
             self.inputs.outcomes.end_request(command, Some(trace));
-            self.traffic.requests.count(trace);
+            self.traffic.requests.count(self.now, None, trace);
             self.note_user_request(&call, trace);
         }))
     }

@@ -80,7 +80,7 @@ pub use terminal::workstation::{
     InvocationLog, InvocationRecord, ProblemsFormat, RunningSession, TerminalOutput,
     executable_placeholder, is_executable_placeholder,
 };
-pub use traffic::{RequestId, RequestRecord, Tally, trace_text};
+pub use traffic::{RequestId, RequestOutcome, RequestRecord, Tally, trace_text};
 
 use engine::Event;
 use watches::Route;
@@ -366,6 +366,11 @@ impl Cluster {
     /// no response or a server error.
     pub fn asked(&self) -> (u64, u64) {
         self.traffic.requests.counts()
+    }
+
+    /// Iterates over the latest of the requests that [`Cluster::asked`] counts, oldest first.
+    pub fn latest_requests(&self) -> impl Iterator<Item = &RequestOutcome> {
+        self.traffic.requests.outcomes().iter()
     }
 
     /// Drains the buffered Pod lifecycle events. On overflow, only the newest are kept.

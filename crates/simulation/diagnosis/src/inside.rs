@@ -84,6 +84,11 @@ impl<'a> RunningContainer<'a> {
         self.mounted(path)?.1?.text()
     }
 
+    /// Returns the text of a file in a volume or the writable layer.
+    pub fn file_text(self, path: &str) -> Option<&'a Str> {
+        self.file(path)?.text()
+    }
+
     /// Returns whether a file or directory exists in a mounted volume.
     pub fn has_mounted(self, path: &str) -> bool {
         self.mounted(path).is_some_and(|(_, node)| node.is_some())
@@ -213,15 +218,38 @@ pub fn files_on(
     volume: &PersistentVolume,
     node: &str,
 ) -> Option<Vec<DiskEntry>> {
+    let (tree, prefix) = tree_of(cluster, volume, node)?;
+    Some(entries(tree, &prefix))
+}
+
+/// Returns the text of a file, whose path starts at the top of a volume. `node` is as for
+/// [`files_on`].
+pub fn text_on<'a>(
+    cluster: &'a Cluster,
+    volume: &PersistentVolume,
+    node: &str,
+    path: &str,
+) -> Option<&'a Str> {
+    let (tree, prefix) = tree_of(cluster, volume, node)?;
+    let file = tree.get(format!("{prefix}{path}").as_str())?;
+    if is_file(file) { file.text() } else { None }
+}
+
+/// Returns the tree that has a volume's files, and the start of their paths in it.
+fn tree_of<'a>(
+    cluster: &'a Cluster,
+    volume: &PersistentVolume,
+    node: &str,
+) -> Option<(&'a Tree, String)> {
     if let Some(tree) = cluster.disk(&runtime::machine::disk_of(volume)) {
-        return Some(entries(tree, ""));
+        return Some((tree, String::new()));
     }
 
     let host_path = volume.spec.host_path.as_ref().map(|source| &source.path);
     let directory = host_path.or(volume.spec.local.as_ref().map(|source| &source.path))?;
     let directory = directory.trim_matches('/');
-    let tree = cluster.kubelet(node)?.runtime().disk(HOST)?;
-    tree.contains_key(directory).then(|| entries(tree, &format!("{directory}/")))
+    let tree: &Tree = cluster.kubelet(node)?.runtime().disk(HOST)?;
+    tree.contains_key(directory).then(|| (tree, format!("{directory}/")))
 }
 
 /// Returns the files that a volume's Pods can't see. Without node affinity, a `hostPath` volume is

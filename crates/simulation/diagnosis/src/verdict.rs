@@ -25,7 +25,7 @@ use base::{Instant, Str};
 
 pub use autoscaler::{Autoscaler, AutoscalerState, Utilization};
 pub use claim::{ClaimState, ClaimVerdict};
-pub use connectivity::{Connectivity, denial};
+pub use connectivity::{Connectivity, denial, routed_to};
 pub use counts::{PodCounts, PodIndex};
 pub use cron_job::{CronJobState, CronJobVerdict, Gap, Run};
 pub use daemon_set::{CONTROL_PLANE_TAINT, Placement};

@@ -16,7 +16,9 @@ use crate::area::{Area, count_fitting};
 use crate::board::Board;
 use crate::painter::Painter;
 use crate::scene::{Part, Scene, Size};
-use crate::shapes::{CONTROL_H, Control, Heading, Look, PillStyle, REGION_RADIUS, pod_status};
+use crate::shapes::{
+    CONTROL_H, Control, Heading, Look, PillStyle, REGION_RADIUS, VERSION_COLORS, pod_status,
+};
 use crate::style::{T12, T13, T14};
 use crate::text::width_of;
 
@@ -44,8 +46,6 @@ const HEADING_H: f64 = 40.0;
 const HEADING_ICON_W: f64 = 38.0;
 const SETS_OF_A_ROLLOUT: usize = 2;
 const EMPTY_SETS_MAX: usize = 2;
-/// The number of `version-N` classes in `shapes.css`.
-const VERSION_COLORS: i64 = 4;
 
 /// A ReplicaSet to draw.
 struct ReplicaSet<'a> {

@@ -36,6 +36,7 @@ mod race;
 mod rbac;
 mod selection;
 mod service;
+mod shop;
 mod statefulset;
 mod storage;
 mod subject;
@@ -93,6 +94,7 @@ pub fn layout(view: View, board: &Board, size: Size) -> Scene {
         View::CronJob => deferred!(JOB, cronjob::layout),
         View::Namespace => deferred!(NAMESPACE, namespace::layout),
         View::Rbac => deferred!(RBAC, rbac::layout),
+        View::Shop => deferred!(SHOP, shop::layout),
         View::ApiServer => deferred!(API_SERVER, inside::api_server::layout),
         View::Etcd => deferred!(ETCD, inside::etcd::layout),
         View::Controllers => deferred!(CONTROLLERS, inside::controllers::layout),
@@ -187,7 +189,7 @@ pub fn legend(view: View) -> Vec<(&'static str, &'static str)> {
             ("tone-request", t!("drawing-legend-succeeded")),
             ("tone-failed", t!("drawing-legend-failed")),
         ],
-        View::Service => {
+        View::Service | View::Shop => {
             vec![
                 ("tone-request", t!("drawing-legend-succeeded")),
                 ("tone-failed", t!("drawing-legend-failed")),

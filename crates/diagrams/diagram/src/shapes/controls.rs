@@ -347,11 +347,12 @@ fn icon_of(kind: HandleKind) -> &'static str {
         Unplug | Crash => "h-bolt",
         Plug => "h-plug",
         Amount => "h-slide",
-        AddLabel | AddPeer | AddBinding | Write => "h-plus",
+        AddLabel | AddPeer | AddBinding | Write | StartPod => "h-plus",
         RemoveLabel | RemovePeer | RemoveBinding => "h-remove",
         Selector | TargetPort | Image | Schedule | Path | Backend | Value | User | Url
         | ServiceType => "h-edit",
-        Pause | Probe | Suspend | Retain | Power => "h-off",
+        Pause | Probe | Suspend | Retain => "h-off",
+        Power => "h-power",
         Cordon => "h-lock",
         Replicas(step) | MinReplicas(step) | MaxReplicas(step) | Parallelism(step) | Size(step)
         | PodQuota(step) => match step {

@@ -30,6 +30,7 @@ mod rbac;
 mod selection;
 mod service;
 pub(crate) mod service_health;
+mod shop;
 mod statefulset;
 mod storage;
 
@@ -473,6 +474,15 @@ pub static ENTRIES: &[Entry] = &[
             object: "rolebinding/orrery-examples/monitor",
             kinds: &["RoleBinding", "ClusterRoleBinding"],
         }),
+    },
+    Entry {
+        view: View::Shop,
+        // The diagram chooses its own Service, because that need not exist.
+        about: &[],
+        reads: &["Service", "Deployment", "Node", "Pod", "PersistentVolumeClaim"],
+        ticks: EVERY_SECOND,
+        draws: DrawStrategy::Kept(|| Box::new(shop::Shop::default())),
+        example: Some(Template::shop("service/orrery-examples/shop", &["Pod", "Service"])),
     },
     inside::entry(View::ApiServer, || inside::open(View::ApiServer)),
     inside::entry(View::Etcd, || inside::open(View::Etcd)),

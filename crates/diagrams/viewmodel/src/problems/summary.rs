@@ -40,9 +40,9 @@ impl Problems {
         let problem = &self.index.all()[rank];
         let why = self.cause(cx.world, cx.facts, rank);
 
-        // These two layouts draw no buttons, so their frames don't wait for trials.
+        // These layouts draw no buttons, so their frames don't wait for trials.
         let mut help = Vec::new();
-        let has_buttons = !matches!(canvas.view(), View::Cluster | View::Application);
+        let has_buttons = !matches!(canvas.view(), View::Cluster | View::Application | View::Shop);
         if has_buttons {
             let mut details = self.details.borrow_mut();
             let Details { fixes, visits, .. } = details.entry(rank).or_default();

@@ -9,7 +9,7 @@ pub const ENTRY_MARKER: u32 = 0x4465_6672;
 
 /// Each module's name and that of its parent, which comes before it. Code that two modules share goes
 /// to their lowest common ancestor. A diagram's module has the name that scene files use for it.
-pub const MODULES: [(&str, &str); 30] = [
+pub const MODULES: [(&str, &str); 31] = [
     ("bg", "bg"),
     ("playground", "bg"),
     ("scene", "bg"),
@@ -31,6 +31,7 @@ pub const MODULES: [(&str, &str); 30] = [
     ("namespace", "workload-cards"),
     ("application", "workload-cards"),
     ("rights", "scene"),
+    ("shop", "scene"),
     ("inside-apiserver", "scene"),
     ("inside-etcd", "scene"),
     ("inside-controllers", "scene"),

@@ -287,7 +287,7 @@ impl Cluster {
                 self.record_host_request(&trace, journey.caller(), uid);
             }
         } else if matches!(client, Client::Polling { command: Some(_), .. }) {
-            self.traffic.requests.count(&trace);
+            self.traffic.requests.count(self.now, None, &trace);
         }
 
         let mut at = self.now.max(journey.began() + trace.latency);

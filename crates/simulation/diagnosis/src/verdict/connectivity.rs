@@ -196,15 +196,27 @@ pub fn denial(trace: &Trace) -> Option<&Str> {
 
 /// Returns whether a node's rules for the Service's address lead anywhere but to exactly `targets`.
 fn rules_differ(cluster: &Cluster, node: &str, address: SocketAddr, targets: &[Target]) -> bool {
-    let process = cluster.process(ComponentKind::KubeProxy, "");
-    let Some(Body::Proxy(proxy)) = process.map(|process| &process.body) else { return true };
-    let Some(rules) = proxy.view_at(node, cluster.now()) else { return true };
+    let Some(routed) = routed_to(cluster, node, targets[0].address.ip(), address) else {
+        return true;
+    };
+    BTreeSet::from_iter(routed) != targets.iter().map(|target| target.address).collect()
+}
 
-    let packet =
-        Packet::new(Protocol::Tcp, targets[0].address.ip(), 1, address.ip(), address.port());
-    let reachable = network::reachable(&rules, &packet, Entry::Arrived).endpoints;
-    let reachable: BTreeSet<SocketAddr> = reachable.into_iter().collect();
-    reachable != targets.iter().map(|target| target.address).collect()
+/// Returns the endpoints that a node's iptables rules choose from for a client's connection to a
+/// Service's address, or `None` if the node has no rules.
+pub fn routed_to(
+    cluster: &Cluster,
+    node: &str,
+    client: IpAddr,
+    address: SocketAddr,
+) -> Option<Vec<SocketAddr>> {
+    let Body::Proxy(proxy) = &cluster.process(ComponentKind::KubeProxy, "")?.body else {
+        return None;
+    };
+    let rules = proxy.view_at(node, cluster.now())?;
+
+    let packet = Packet::new(Protocol::Tcp, client, 1, address.ip(), address.port());
+    Some(network::reachable(&rules, &packet, Entry::Arrived).endpoints)
 }
 
 fn connect_each(cluster: &Cluster, client: &Origin, targets: &[Target]) -> Vec<Trace> {

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use diagram::diagrams::TOP;
-use diagram::{BATCH_FROM, Scene, along};
+use diagram::{BATCH_FROM, PulseStyle, Scene, along};
 use gloo_timers::callback::Timeout;
 use js_sys::{Array, Function, Object, Reflect};
 use protocol::{Key, Pulse, Tone};
@@ -22,6 +22,8 @@ use crate::platform::dom::{matches_media, now_ms};
 const DOTS_MAX: usize = 24;
 /// How long a dot takes from one item to the next.
 const LEG_MS: f64 = 420.0;
+/// How long a calm dot takes for its whole path.
+const CALM_MS: f64 = 1400.0;
 /// The duration of a label's animation, long enough for the label to be read.
 const MARKER_MS: f64 = 1300.0;
 /// How long a label or a dot stays if it doesn't move.
@@ -87,7 +89,8 @@ pub fn Animations(props: &AnimationsProps) -> Html {
     // frame.
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
     let style = format!("width: {w:.0}px; height: {h:.0}px; font-size: {:.1}px", 10.0 * props.zoom);
-    html! { <div class="travel" aria-hidden="true" {style} ref={layer}></div> }
+    let class = classes!("travel", (props.scene.pulse_style == PulseStyle::Calm).then_some("calm"));
+    html! { <div {class} aria-hidden="true" {style} ref={layer}></div> }
 }
 
 /// A label or a dot on its way.
@@ -146,6 +149,7 @@ fn start(running: &mut Vec<Animation>, layer: &Element, props: &AnimationsProps)
         let duration_ms = match &marker {
             _ if is_still => STILL_MS,
             Some(_) => MARKER_MS,
+            None if props.scene.pulse_style == PulseStyle::Calm => CALM_MS,
             None => LEG_MS * (pulse.path.len() - 1) as f64,
         };
 

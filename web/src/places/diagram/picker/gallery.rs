@@ -113,16 +113,16 @@ fn tile(destination: Destination, name: &str, navigation: &Navigation, bus: &Bus
 
 #[cfg(test)]
 mod tests {
-    use protocol::{ROWS, SCENES};
+    use protocol::{ROWS, SCENES, TabPlace};
 
     use super::*;
 
     #[test]
-    fn has_every_diagram_once() {
+    fn has_every_listed_diagram_once() {
         let views = SECTIONS.iter().flat_map(|section| section.views);
         for row in &ROWS {
             let count = views.clone().filter(|(view, _)| *view == Diagram(row.view)).count();
-            assert_eq!(count, 1, "{}", row.name);
+            assert_eq!(count, usize::from(row.place != TabPlace::Unlisted), "{}", row.name);
         }
     }
 

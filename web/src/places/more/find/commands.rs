@@ -2,7 +2,8 @@
 
 use i18n::t;
 use protocol::{
-    AuthorCommand, Clock, Command, DraftSource, FollowCommand, LECTURES, ROWS, TimeCommand,
+    AuthorCommand, Clock, Command, DraftSource, FollowCommand, LECTURES, ROWS, TabPlace,
+    TimeCommand,
 };
 use yew::AttrValue;
 
@@ -196,7 +197,8 @@ fn tabs(table: &mut Table) {
 }
 
 fn diagrams(table: &mut Table) {
-    let diagrams = ROWS.iter().map(|row| Destination::Diagram(row.view));
+    let listed = ROWS.iter().filter(|row| row.place != TabPlace::Unlisted);
+    let diagrams = listed.map(|row| Destination::Diagram(row.view));
 
     table.group = t!("web-diagram");
     let others = [Destination::Resources, Destination::Resilience, Destination::ObjectTree];

@@ -34,11 +34,14 @@ pub fn request_pulse(world: &World, client: String, service: &Key, trace: &Trace
 /// Returns whether an external request entered at a Service's node port or external IP address.
 pub fn is_sent_from_outside(world: &World, service: &Key, trace: &Trace) -> bool {
     let Some(service) = world.get::<Service>(service) else { return false };
-    let is_ours = |to: &SocketAddr| {
-        let is_external_ip = external_addresses(service).contains(&to.ip().to_string());
-        let number = i32::from(to.port());
-        let mut ports = service.spec.ports.iter();
-        ports.any(|port| port.node_port == number || is_external_ip && port.port == number)
-    };
+    let is_ours = |to: &SocketAddr| is_external_address(service, *to);
     trace.hops.iter().any(|hop| matches!(&hop.what, HopKind::Tables { to, .. } if is_ours(to)))
+}
+
+/// Returns whether an address has one of a Service's node ports, or its external IP address and port.
+pub fn is_external_address(service: &Service, to: SocketAddr) -> bool {
+    let is_external_ip = external_addresses(service).contains(&to.ip().to_string());
+    let number = i32::from(to.port());
+    let mut ports = service.spec.ports.iter();
+    ports.any(|port| port.node_port == number || is_external_ip && port.port == number)
 }

@@ -14,7 +14,7 @@ use diagnosis::{inside, problems};
 use protocol::Answer;
 use viewmodel::{Facts, Source, Usage, Write};
 
-use super::{Feed, kind_named, write};
+use super::{Feed, kind_named, request_counts, write};
 use crate::observe::source::{ClusterSource, LOOK_BACK};
 
 /// Gives the view model access to component state that isn't stored in API objects.
@@ -24,6 +24,10 @@ pub struct ClusterFacts<'a> {
 }
 
 impl Facts for ClusterFacts<'_> {
+    fn verdicts(&self, pod: &Key) -> Vec<protocol::Verdict> {
+        ClusterSource(self.cluster).verdicts(pod)
+    }
+
     fn why(&self, kind: &'static KindInfo, key: &Key) -> Option<Answer> {
         let source = ClusterSource(self.cluster);
         let object = source.object(kind, key)?;
@@ -83,6 +87,23 @@ impl Facts for ClusterFacts<'_> {
 
     fn connectivity(&self, service: &api::core::v1::Service, clients: &[Key]) -> Connectivity {
         Connectivity::of(self.cluster, service, clients)
+    }
+
+    fn request_counts(&self) -> protocol::Requests {
+        request_counts(self.cluster)
+    }
+
+    fn latest_requests(&self) -> Vec<&cluster::RequestOutcome> {
+        self.cluster.latest_requests().collect()
+    }
+
+    fn routed_to(
+        &self,
+        node: &str,
+        client: network::IpAddr,
+        service: network::SocketAddr,
+    ) -> Vec<network::SocketAddr> {
+        diagnosis::verdict::routed_to(self.cluster, node, client, service).unwrap_or_default()
     }
 
     fn is_allowed(
@@ -149,6 +170,10 @@ impl Facts for ClusterFacts<'_> {
 
     fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {
         inside::files_on(self.cluster, volume, node)
+    }
+
+    fn text_on(&self, volume: &PersistentVolume, node: &str, path: &str) -> Option<&base::Str> {
+        inside::text_on(self.cluster, volume, node, path)
     }
 
     fn files_left_behind(&self, volume: &PersistentVolume) -> Option<inside::LeftBehind> {
