@@ -115,15 +115,21 @@ fn every_built_in_scene_is_valid() {
 #[test]
 fn the_scene_in_the_manual_is_valid_and_true() {
     let manual = include_str!("../../../../../docs/teaching/scenes.md");
-    let (text, _) = manual.split_once("```yaml\n").unwrap().1.split_once("```").unwrap();
+    let blocks = manual.split("```yaml\n").skip(1).map(|rest| rest.split_once("```").unwrap().0);
+    let [text, goal_step] = Vec::from_iter(blocks)[..] else { panic!("expected two examples") };
     assert_eq!(check(text), Ok(()));
     assert_eq!(
         check(&text.replace("fails:", "fail:")).unwrap_err(),
         ".scene.steps.fail: unknown field"
     );
 
-    let reports = Scene::parse(text).unwrap().verify().unwrap();
-    assert!(reports.iter().all(|report| report.problems.is_empty()), "{reports:?}");
+    let story = format!("{text}{goal_step}");
+    assert_eq!(check(&story), Ok(()));
+
+    for text in [text, &story] {
+        let reports = Scene::parse(text).unwrap().verify().unwrap();
+        assert!(reports.iter().all(|report| report.problems.is_empty()), "{reports:?}");
+    }
 }
 
 #[test]
