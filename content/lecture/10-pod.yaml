@@ -85,13 +85,6 @@ scene:
   chapter:
     title: Pods
     summary: A Pod runs one or more containers on the same node, where they share an IP address and can share files.
-    intro: >-
-      A container usually runs one program, but some programs need company. A web server may need its pages prepared
-      before it starts, and its logs collected while it runs. That only works if all three containers end up on the same
-      node, the same computer in the cluster.
-    outro: >-
-      Put containers in one Pod only if they can't work apart. The web server and the database get separate Pods, so
-      that you can add web servers without adding databases.
     lesson: pods
     task:
       text: >-
@@ -116,10 +109,6 @@ scene:
     text: This Pod has three containers, and its init container runs first.
     stages:
     - text: Most Pods run one [container](container/default/db/db), as the shop's database does. Some applications need more.
-      passage: >-
-        So Kubernetes never places a container on its own. It places a **Pod**, a group of containers that always run on
-        one node. Most Pods have just [one container](container/default/db/db), like the shop's database here. Ready
-        means that the Pod can do its work.
       view: {diagram: pod, focus: pod/db}
       show: [all]
       checks:
@@ -127,11 +116,6 @@ scene:
     - text: "The web Pod has three containers: [one for setup]('name: setup'), a supporting [sidecar]('name: sidecar' | 'restartPolicy'), and the [app]('name: app')."
       manifest: {file: web.yaml, lines: "2, 5-7, 18, 20, 22-23"}
     - text: An [init container](container/default/web/setup) runs first, and the [other containers](container/default/web/sidecar | container/default/web/app) wait for it.
-      passage: >-
-        The `web` Pod has three containers, and `kubectl apply` creates it from a description in a file. First comes
-        `setup`, an [**init container**](container/default/web/setup), which does a one-time job. The [other
-        two](container/default/web/sidecar | container/default/web/app) wait their turn. `Init:0/2` means that two steps
-        remain before the app: finish `setup`, and start the next container.
       hide: [volume/*]
       show: [box 'now']
       point: "container/default/web/setup 'Running' | 'Init:0/2'"
@@ -152,20 +136,12 @@ scene:
     text: Once the init container succeeds, the sidecar starts, and then the app.
     stages:
     - text: The [init container](container/default/web/setup) writes the shop's page to a shared directory, a [volume](volume/*), and exits.
-      passage: >-
-        The [init container](container/default/web/setup) writes the shop's home page and exits. Its own files are
-        private, so it puts the page in a [**volume**](volume/*), a directory that the Pod's containers can share. This
-        kind of volume, `emptyDir`, starts empty and lasts as long as the Pod.
       show: [box 'now']
       point: "container/default/web/setup 'Completed'"
       duration: 2s
       checks:
       - expect: {kind: Pod, metadata: {name: web}, status: {initContainerStatuses: [{name: setup, state: {terminated: {reason: Completed}}}]}}
     - text: The [sidecar](container/default/web/sidecar) starts next, and keeps running beside the [app](container/default/web/app), which starts last.
-      passage: >-
-        Next comes the [**sidecar**](container/default/web/sidecar), a supporting container that keeps running beside
-        the application, typically to collect logs. The [app](container/default/web/app) starts last, and serves the
-        page from the volume. You can read the order off the timeline.
       show: [all]
       duration: 5s
       # The time axis would grow until the order is too small to see.
@@ -189,10 +165,6 @@ scene:
       checks:
       - script: test "$(kubectl exec web -c sidecar -- hostname -i)" = "$(kubectl get pod web -o jsonpath='{.status.podIP}')"
     - text: So the [sidecar](container/default/web/sidecar) can send a request to localhost, and the [app](container/default/web/app) returns its [page]('Hello').
-      passage: >-
-        The IP address belongs to the Pod, so its containers talk to each other like programs on one computer. The
-        [sidecar](container/default/web/sidecar) calls `localhost` with `wget`, and the [app](container/default/web/app)
-        answers with the [page]('Hello') that `setup` wrote.
       hide: [box 'now']
       show: [pod/default/web@status.podIP]
       output: true
@@ -214,10 +186,6 @@ scene:
     - text: "The api Pod has an [init container]('initContainers' | 'name: migrate') that always [exits with an error]('exit 1')."
       manifest: {file: api.yaml, lines: "6-7, 9-14"}
     - text: The [init container](container/default/api/migrate) fails, and so does its retry. The [app](container/default/api/app) has to wait.
-      passage: >-
-        Here is another Pod, `api`, whose [init container](container/default/api/migrate) is meant to prepare a
-        database. It exits with code 1, an error. The kubelet, the node's agent, runs it again with the same result, and
-        the [app](container/default/api/app) is still waiting.
       show: [all]
       timeline:
       - {at: 0s, run: kubectl apply -f api.yaml}
@@ -226,11 +194,6 @@ scene:
       checks:
       - script: kubectl get pod api | grep -q Init:Error
     - text: The kubelet keeps restarting the [init container](container/default/api/migrate), and waits longer after each failure.
-      passage: >-
-        The kubelet doesn't give up on the [init container](container/default/api/migrate), but it waits longer after
-        each failure, by default up to five minutes. That wait is the **back-off** in `Init:CrashLoopBackOff`. The
-        status only tells you that a container keeps exiting, and its output, which `kubectl logs` prints, usually tells
-        you why.
       show: [all]
       point: "'Back-off 20' | 'Init:'"
       skip: [{from: 0s, to: 40s}]

@@ -78,13 +78,6 @@ scene:
   chapter:
     title: Deployments
     summary: A Deployment keeps identical Pods running, and replaces them gradually when you release a new version.
-    intro: >-
-      A Pod that you create yourself is a single copy of your application. If it's deleted, or its node dies, nothing
-      brings it back. A real shop needs several copies, and a way to upgrade them while customers keep shopping.
-    outro: >-
-      By default, a rollout may take up to a quarter of the replicas out of service early. That's rounded down, so with
-      three replicas it's none. This template also has a `preStop` hook, a short wait before a container is stopped, so
-      that an old Pod can answer the last requests that were sent its way.
     lesson: deployment
     task:
       text: >-
@@ -114,17 +107,9 @@ scene:
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, status: {replicas: 1}}
     - text: A Deployment has a [template]('template:' | 'image:') for its Pods, and a number of [replicas]('replicas:').
-      passage: >-
-        A **Deployment** takes care of both. Its [**template**]('template:' | 'image:') describes a Pod, including the
-        image, or packaged application, that it runs. Its number of [**replicas**]('replicas:') says how many such Pods
-        you want. So far, that's one.
       manifest: {lines: "2, 4-5, 7, 9-12"}
       show: [deployment/default/web, pod/default/web-*]
     - text: Ask for [three replicas](deployment/default/web@spec.replicas), and the Deployment's ReplicaSet creates two more [Pods](pod/default/web-*).
-      passage: >-
-        Ask for [three replicas](deployment/default/web@spec.replicas), and two more [Pods](pod/default/web-*) appear,
-        each with a generated name. The Deployment leaves the counting to a **ReplicaSet**, an object with a single job:
-        whenever there are too few Pods, it creates one, and whenever there are too many, it deletes one.
       show: [all]
       manifest: {lines: "2, 12"}
       point: deployment/default/web '3 '
@@ -137,11 +122,6 @@ scene:
     text: The Deployment moves from v1 to v2 in a new ReplicaSet, one Pod at a time.
     stages:
     - text: A [new image](deployment/default/web@spec.template.spec.containers[0].image) starts a rollout, which adds a [ReplicaSet for v2](replicaset/default/web-85dcff495) with one Pod.
-      passage: >-
-        To release version 2, you put a [new image](deployment/default/web@spec.template.spec.containers[0].image) in
-        the template. That starts a **rollout**, which replaces the Pods gradually. Each version of the template is a
-        **revision** with its own ReplicaSet, and the [new one](replicaset/default/web-85dcff495) begins with a single
-        Pod, while the three old Pods keep serving.
       show: [all]
       timeline:
       - {at: 1s, run: kubectl set image deployment/web web=web:v2}
@@ -151,10 +131,6 @@ scene:
       - expect: {kind: ReplicaSet, metadata: {$original: false}, spec: {replicas: 1}}
       - expect: {kind: ReplicaSet, metadata: {labels: {app: web}, $original: true}, status: {readyReplicas: 3}}
     - text: Here, a [v1](replicaset/default/web-56957db984) Pod is terminated only after a [v2](replicaset/default/web-85dcff495) Pod passes a check, its readiness probe.
-      passage: >-
-        This template includes a **readiness probe**, a repeated check that the application answers. The first
-        [v2](replicaset/default/web-85dcff495) Pod has now passed it, and counts as ready. Only then does this
-        Deployment shut down a [v1](replicaset/default/web-56957db984) Pod and start the next replacement.
       show: [all]
       skip: [{from: 0s, to: 7s}]
       duration: 10s
@@ -163,10 +139,6 @@ scene:
       - expect: {kind: Deployment, metadata: {name: web}, status: {updatedReplicas: 2, readyReplicas: 3}}
       - expect: {kind: ReplicaSet, metadata: {labels: {app: web}}, spec: {replicas: 2}, status: {readyReplicas: 1}}
     - text: This repeats until [v1](replicaset/default/web-56957db984) has no Pods and [v2](replicaset/default/web-85dcff495) has three. No request has failed.
-      passage: >-
-        Pod by Pod, [v1](replicaset/default/web-56957db984) shrinks to zero and [v2](replicaset/default/web-85dcff495)
-        grows to three. Three Pods were ready at every moment, and no request failed. The empty ReplicaSet stays, along
-        with its template.
       show: [all]
       point: deployment/default/web '3 '
       skip: [{from: 1s, to: 19s}, {from: 23s, to: 28s}]
@@ -186,11 +158,6 @@ scene:
       checks:
       - expect: {kind: ReplicaSet, spec: {replicas: 0, template: {spec: {containers: [{image: "web:v1"}]}}}}
     - text: A rollback scales the [old ReplicaSet](replicaset/default/web-56957db984) up again, and the [one for v2](replicaset/default/web-85dcff495) down.
-      passage: >-
-        That pays off when v2 turns out to have a bug. `kubectl rollout undo` **rolls back**: it grows the
-        [old ReplicaSet](replicaset/default/web-56957db984) and shrinks the
-        [one for v2](replicaset/default/web-85dcff495), just as gradually. The restored template now counts as revision
-        3.
       show: [all]
       point: replicaset/default/web-56957db984 'Revision 3'
       skip: [{from: 5s, to: 12s}]
@@ -211,9 +178,6 @@ scene:
     view: {diagram: service, focus: service/web}
     stages:
     - text: v2 needs 10 seconds to start. Both rollouts get the same 45 requests.
-      passage: >-
-        Here is the same rollout twice, with and without the probe. In each, a client sends 45 requests to the
-        Service, the Pods' shared address. With the probe, all of them succeed. Without it, more than half fail.
       timeline:
       - at: 4500ms
         run: >-
@@ -242,9 +206,5 @@ scene:
       - expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{image: "web:v2", lifecycle: {preStop: {sleep: {seconds: 2}}}}]}}}}
     - prediction: answer
       text: Without a probe, the [v2 Pods](pod/default/web-*) count as ready and get requests before they listen.
-      passage: >-
-        Without a probe, a Pod counts as ready as soon as its container runs. The Deployment therefore removed all the
-        working Pods while the [v2 Pods](pod/default/web-*) weren't yet listening for connections. Give every server a
-        readiness probe.
       show: [all]
       point: "'not listening' | 'efused'"

@@ -82,9 +82,6 @@ scene:
   chapter:
     title: Services
     summary: A Service gives clients one name and one IP address that stay the same while Pods come and go.
-    intro: >-
-      Kubernetes treats Pods, the running copies of your application, as disposable. Every release replaces all of them.
-      That's awkward for any program that needs to call one: which address should it use?
     lesson: service
     task:
       text: >-
@@ -112,10 +109,6 @@ scene:
       hide: [box 'now']
       show: [pod/default/web-*]
     - text: A client in another Pod connects to [that address](pod/default/web-*@status.podIP), and gets a [response]('Hello').
-      passage: >-
-        The obvious answer works at first. Each Pod has its [own IP address](pod/default/web-*@status.podIP), which
-        other Pods in the cluster can reach. A Pod named `client` calls one of the shop's two web servers with `wget`,
-        on port 8080, and gets a [response]('Hello').
       view: {diagram: pod, focus: deployment/web}
       hide: [box 'now']
       output: true
@@ -134,10 +127,6 @@ scene:
       checks:
       - history: {event: Deleted, kind: Pod, selector: app=web, atLeast: 2}
     - text: The client doesn't know the [new address](pod/default/web-*@status.podIP), so its request [fails]('wget').
-      passage: >-
-        Then both web Pods are deleted. Their Deployment, which keeps two running, promptly replaces them, but each
-        replacement has a [new address](pod/default/web-*@status.podIP). The client still calls the old one, and its
-        request [times out]('wget'), although the shop is perfectly healthy.
       view: {diagram: pod, focus: deployment/web}
       hide: [box 'now']
       output: true
@@ -148,18 +137,10 @@ scene:
       checks:
       - script: "! kubectl exec client -- wget -qO- -T1 10.244.1.4:8080"
     - text: "A Service has one [name]('name: web') and one [IP address]('clusterIP') for all the Pods with a [label]('app: web')."
-      passage: >-
-        A **Service** gives the client something that lasts: a [name]('name: web'), and an address called the
-        [**cluster IP**]('clusterIP'). This file sets the address, but normally Kubernetes picks one. The selector
-        says which Pods the Service stands for, here all those with the [label `app: web`]('app: web').
       view: {diagram: pod, focus: deployment/web}
       hide: [box 'now']
       manifest: {file: service.yaml, lines: "2-8"}
     - text: The client now connects to the [Service](service/default/web), which spreads connections over the [Pods](pod/default/web-*).
-      passage: >-
-        Now the client simply calls `http://web`. That name stands for the cluster IP of the
-        [Service](service/default/web), and each new connection goes on to one of the ready [Pods](pod/default/web-*).
-        In this cluster, the choice is random, so the Pods share the load about evenly.
       show: [all]
       point: "'10.96.0.80'"
       timeline:
@@ -174,10 +155,6 @@ scene:
     - text: Before you replace the Pods again, note [their addresses]('10.244.') and [the Service's]('10.96.0.80').
       show: [all]
     - text: Both Pods are replaced and have [new addresses]('10.244.'), but the [Service](service/default/web) keeps its own.
-      passage: >-
-        Replace the Pods again, this time with `kubectl rollout restart`. They get [new addresses]('10.244.') as before,
-        but the [Service](service/default/web) is still at `10.96.0.80`. The client carries on without knowing that
-        anything happened.
       show: [all]
       point: "'10.96.0.80'"
       timeline:
@@ -191,10 +168,6 @@ scene:
     text: Once a third Pod is ready, it gets requests too.
     stages:
     - text: A third Pod joins the [EndpointSlice]('EndpointSlice'), the [Service's](service/default/web) list of Pods, and gets requests too.
-      passage: >-
-        Behind the [Service](service/default/web), Kubernetes keeps a list of the matching Pods' addresses, called an
-        [**EndpointSlice**]('EndpointSlice'). Scale to three Pods, and the list grows by itself. The newcomer gets
-        requests as soon as it's ready.
       show: [all]
       point: "'EndpointSlice'"
       timeline:
@@ -203,9 +176,6 @@ scene:
       checks:
       - request: {get: "http://web/", from: app=client, times: 30, distinctPods: 3}
     - prediction: ask
-      passage: >-
-        A Service also translates port numbers. Clients connect to its `port`, here 80, and it forwards each connection
-        to the `targetPort` on a Pod, here 8080.
   - name: Wrong port
     failure: true
     text: Nothing listens on targetPort 9090, so every connection is refused.
@@ -214,11 +184,6 @@ scene:
       show: [pod/default/web-*]
       manifest: {file: wrong-port.yaml, from: service.yaml, lines: "9-11"}
     - text: Nothing in the [Pods](pod/default/web-*) listens on [port 9090](service/default/web '9090'), so every connection is refused.
-      passage: >-
-        The Service does as it's told and forwards to [port 9090](service/default/web '9090'), where nothing listens,
-        so every connection is refused. The [Pods](pod/default/web-*) still count as ready, because their readiness
-        probe, the health check, still uses port 8080. If a Service has ready Pods and still fails, check its
-        `targetPort`.
       show: [all]
       point: "'refused' | 'Refused' | service/default/web '9090'"
       timeline:

@@ -65,13 +65,6 @@ scene:
   chapter:
     title: ConfigMaps
     summary: A ConfigMap keeps configuration out of the image, and hands it to containers as files or environment variables.
-    intro: >-
-      The shop greets its customers with "hello", and the Spanish branch would like "hola". If the greeting is built
-      into the image, the package that a container starts from, one word costs you a new build. You would rather test
-      one image, and configure it wherever it runs.
-    outro: >-
-      There is one exception to the refresh. If a Pod mounts a single key with the field `subPath`, instead of the whole
-      directory, a running container never sees that file change.
     lesson: configmap
     task:
       text: >-
@@ -98,16 +91,8 @@ scene:
     - text: The shop's [web Pod](pod/default/web-*) needs a greeting that you can change without building a new image.
       hide: [configmap/*, use/*, box 'kubelet']
     - text: A [ConfigMap](configmap/default/settings) stores configuration outside the image, as [keys with values](key/greeting).
-      passage: >-
-        A [**ConfigMap**](configmap/default/settings) is an object that stores configuration in the cluster, as
-        [keys with values](key/greeting). This one is named `settings`, and has the single key `greeting`. A value can
-        be one word or a whole configuration file.
       hide: [use/*, box 'kubelet']
     - text: The kubelet gives the container the [value](key/greeting) as a [file](use/*/config*).
-      passage: >-
-        A Pod can use the [value](key/greeting) in two ways. The first is to **mount** the ConfigMap, which makes it
-        appear as a directory with one [file](use/*/config*) for each key. The kubelet, the agent that runs the node's
-        containers, has written `hello` to `/config/greeting`.
       hide: [use/*/GREETING, "'Kept in sync'", "'Set at start'"]
       point: use/*/config* 'hello'
       timeline:
@@ -116,10 +101,6 @@ scene:
       checks:
       - {script: kubectl exec deploy/web -- cat /config/greeting, output: hello}
     - text: The container can also get the same [value](key/greeting) as an [environment variable](use/*/GREETING).
-      passage: >-
-        The second is to put the [value](key/greeting) in an [environment variable](use/*/GREETING), like those in your
-        shell. This container does both, so `printenv GREETING` prints `hello` too. Either way, the application needs to
-        know nothing about Kubernetes.
       point: use/*/GREETING 'hello'
       timeline:
       - {at: 500ms, run: kubectl exec deploy/web -- printenv GREETING}
@@ -133,10 +114,6 @@ scene:
     - text: "You change the [greeting](key/greeting) to [hola]('greeting: hola')."
       manifest: {file: hola.yaml, from: hello.yaml, lines: "2-6"}
     - text: The [ConfigMap](key/greeting) changes at once, but the container still has the [old value](use/*).
-      passage: >-
-        You apply a manifest with the new greeting, and the [ConfigMap](key/greeting) says `hola` at once. One second
-        later, the container still has the [old value](use/*) in both places. Editing a ConfigMap doesn't restart
-        anything.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl apply -f hola.yaml}
@@ -146,10 +123,6 @@ scene:
       - expect: {kind: ConfigMap, metadata: {name: settings}, data: {greeting: hola}}
       - {script: kubectl exec deploy/web -- cat /config/greeting, output: hello}
     - text: About a minute later, the [file](use/*/config*) has the new value. The [variable](use/*/GREETING) keeps the old one.
-      passage: >-
-        About a minute later, the kubelet's regular **sync** has refreshed the [file](use/*/config*), though the
-        application still has to read it again. The [variable](use/*/GREETING) says `hello`, and no amount of waiting
-        will change that. A process gets its environment once, when it starts.
       show: [all]
       point: use/*/config* 'hola'
       skip: [{from: 500ms, to: 55s}]
@@ -165,10 +138,6 @@ scene:
     text: A new Pod starts with the new value in both places.
     stages:
     - text: A new Pod starts with the new value in both the [file](use/*/config*) and the [variable](use/*/GREETING).
-      passage: >-
-        That's why a configuration change is often followed by `kubectl rollout restart`, which replaces a Deployment's
-        Pods. The new Pod reads the ConfigMap as it is now, so the [file](use/*/config*) and the
-        [variable](use/*/GREETING) both say `hola`.
       show: [all]
       point: use/*/GREETING 'hola'
       timeline:
@@ -183,10 +152,6 @@ scene:
     text: "Without its ConfigMap, a new Pod can't start: FailedMount."
     stages:
     - text: If you delete the [ConfigMap](configmap/default/settings), the existing [container](container/*) keeps running.
-      passage: >-
-        A mistake can stay hidden until the next start, too. Delete the [ConfigMap](configmap/default/settings), and
-        the running [container](container/*) keeps its variable, and its file inside `/config`. The Pod stays ready, and
-        customers notice nothing.
       point: pod/default/web-* 'Ready'
       timeline:
       - {at: 500ms, run: kubectl delete configmap settings}
@@ -195,10 +160,6 @@ scene:
       - {script: kubectl exec deploy/web -- cat /config/greeting, output: hola}
       - {script: kubectl exec deploy/web -- printenv GREETING, output: hola}
     - text: But the next Pod can't mount the missing [ConfigMap](configmap/default/settings), so its [container](container/*) doesn't start.
-      passage: >-
-        The trouble comes when the Pod is replaced, perhaps weeks later. The kubelet can't mount the missing
-        [ConfigMap](configmap/default/settings), so the new [container](container/*) is stuck in `ContainerCreating`.
-        `kubectl describe pod` gives the reason as `FailedMount`.
       point: "'ContainerCreating'"
       timeline:
       - {at: 500ms, run: kubectl delete pod -l app=web}

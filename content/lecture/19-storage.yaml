@@ -61,10 +61,6 @@ scene:
   docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
   chapter:
     summary: A PersistentVolumeClaim gives a Pod storage that is still there after the Pod is gone.
-    intro: >-
-      Kubernetes fixes many problems by throwing a container away and starting a new one. The files that it wrote go
-      with it. A web server doesn't mind, but the shop's database would forget every order, so its data has to live
-      somewhere else.
     lesson: storage
     task:
       text: >-
@@ -93,27 +89,14 @@ scene:
       hide: [box 'now']
       view: {diagram: pod, focus: pod/db}
     - text: "A [PersistentVolumeClaim](persistentvolumeclaim/default/data) requests [storage]('storage: 1Gi') that outlives any Pod."
-      passage: >-
-        You ask for lasting storage with a [**PersistentVolumeClaim**](persistentvolumeclaim/default/data), or PVC. This
-        claim asks for [1Gi]('storage: 1Gi'), about a gigabyte, that one node at a time can use: `ReadWriteOnce`, or
-        RWO. In this cluster, a claim waits as Pending until a Pod needs it.
       manifest: {lines: "2-9"}
     - text: In this cluster, the [claim](persistentvolumeclaim/default/data) stays Pending until a Pod uses it.
       show: [all]
       checks:
       - expect: {kind: PersistentVolumeClaim, metadata: {name: data}, status: {phase: Pending}}
     - text: "The Pod's new manifest names that [claim](persistentvolumeclaim/default/data | 'claimName'), and mounts it at [/data]('mountPath')."
-      passage: >-
-        The manifest of the database's Pod names the [claim](persistentvolumeclaim/default/data | 'claimName') and
-        **mounts** it, so that the storage appears as the directory [`/data`]('mountPath'). It says nothing about disks.
-        That's why the same file can work on a laptop and in a cloud.
       manifest: {file: db.yaml, lines: "9-15"}
     - text: Once the Pod uses the [claim](persistentvolumeclaim/default/data 'Bound'), this cluster creates a [PersistentVolume](persistentvolume/*) for it.
-      passage: >-
-        You recreate the Pod from that file. The cluster sets up a disk, and a
-        [**PersistentVolume**](persistentvolume/*), or PV, to represent it. The
-        [claim](persistentvolumeclaim/default/data 'Bound') is now **Bound**: this volume is reserved for it. A
-        **StorageClass**, here `standard`, decided what kind of disk to create.
       show: [all]
       timeline:
       - {at: 500ms, run: kubectl replace --force -f db.yaml}
@@ -121,9 +104,6 @@ scene:
       checks:
       - expect: {kind: PersistentVolumeClaim, metadata: {name: data}, status: {phase: Bound}}
     - text: A file that the [Pod](pod/default/db) writes to /data is stored on the volume's [disk](disk/featured).
-      passage: >-
-        To the [Pod](pod/default/db), `/data` is a directory like any other. But when it writes the number 42 to
-        `/data/orders`, the file lands on the [disk](disk/featured), outside the container.
       show: [all]
       point: "'orders'"
       timeline:
@@ -135,10 +115,6 @@ scene:
     text: The Pod is gone, but the claim and its volume stay.
     stages:
     - text: The Pod is gone, but the [claim](persistentvolumeclaim/default/data), the [volume](persistentvolume/*) and the [file](disk/featured) stay.
-      passage: >-
-        Now delete the Pod. The [claim](persistentvolumeclaim/default/data) and the [volume](persistentvolume/*) are
-        objects in their own right, so they stay, and so does the [file](disk/featured). For the moment, nothing is
-        using them.
       show: [all]
       point: "'orders'"
       timeline:
@@ -158,9 +134,6 @@ scene:
       checks:
       - history: {event: Added, kind: Pod, name: db}
     - text: The [new Pod](pod/default/db) finds the [file](disk/featured) that the old one wrote.
-      passage: >-
-        A [new Pod](pod/default/db) that names the same claim gets the same disk. It reads the [file](disk/featured) and
-        finds the 42 that its predecessor wrote. This is how a database survives crashes and upgrades.
       show: [persistentvolumeclaim/*, persistentvolume/*]
       output: true
       timeline:
@@ -174,10 +147,6 @@ scene:
     text: With the reclaim policy Delete, deleting the claim deletes the volume and its data.
     stages:
     - text: A [volume's](persistentvolume/*) [reclaim policy]('Reclaim Policy') says what happens to it once its claim is gone.
-      passage: >-
-        The answer depends on the [volume](persistentvolume/*). Its [**reclaim policy**]('Reclaim Policy') says what
-        happens once the claim is gone: `Retain` keeps the data, and `Delete` doesn't. A volume that was created on
-        demand, like this one, has `Delete` by default.
       output: true
       timeline:
       - {at: 500ms, run: kubectl describe pv}
@@ -185,10 +154,6 @@ scene:
       checks:
       - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Delete}}
     - text: With the policy Delete, deleting the [claim](persistentvolumeclaim/default/data) also deletes the [volume](persistentvolume/*) and its data.
-      passage: >-
-        So when you delete the Pod and the [claim](persistentvolumeclaim/default/data), the [volume](persistentvolume/*)
-        and its disk go too. kubectl doesn't ask whether you're sure, and there is no undo. Check the policy before you
-        delete a claim, and keep backups either way.
       show: [all]
       point: "'lost'"
       timeline:

@@ -41,15 +41,6 @@ scene:
   docs: https://kubernetes.io/docs/concepts/containers/images/
   chapter:
     summary: What Kubernetes is for, and how it runs an application in a container that starts from an image.
-    intro: |
-      An online shop on a single server goes down when that server does. With ten servers, someone has to decide what
-      runs where, and restart whatever crashes at night. **Kubernetes** is software that does this job.
-
-      It manages a group of computers, called a **cluster**, and each computer is a **node**. You tell it what to run
-      with the command-line tool **kubectl**. This guide's figures are simulated clusters that run in your browser.
-    outro: >-
-      The round knobs in a figure are **handles**, which act on its cluster. Click one to use it, or tap it twice on a
-      touch screen.
     lesson: self-heal
     task:
       text: |
@@ -76,17 +67,9 @@ scene:
     hide: [box 'now']
     stages:
     - text: The shop runs in a [container](container/*), so you don't have to install it on each node.
-      passage: >-
-        Installing the shop on every node would be tedious, so it runs in a [**container**](container/*): an isolated
-        process that brings its own files. Kubernetes wraps containers in a **Pod**, which has a name and an IP address.
-        This Pod is `web-a`.
     - text: "A container starts from an [image]('web:v1'). This one has the name web and the version tag v1."
       manifest: {lines: "2-8"}
     - text: The [image]('web:v1') packages the application with all the [files]('index.html' | 'server.js') that it needs.
-      passage: >-
-        Those files come from an [**image**]('web:v1'), a read-only package of an application and its libraries. In
-        `web:v1`, the **tag** `v1` names the version. `kubectl exec` runs a command inside a container, and here `ls`
-        finds the shop's [two files]('index.html' | 'server.js').
       output: true
       timeline:
       - {at: 500ms, run: kubectl exec web-a -- ls /app}
@@ -107,9 +90,6 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web-b}, spec: {containers: [{image: "web:v1"}]}, status: {phase: Running}}
     - text: The container in [web-a](pod/default/web-a) saves a shopping cart in a [new file]('cart.txt').
-      passage: >-
-        A container can write files too. When the one in [`web-a`](pod/default/web-a) saves a customer's shopping cart,
-        [`cart.txt`]('cart.txt') appears beside the other two.
       output: true
       timeline:
       - {at: 500ms, run: "kubectl exec web-a -- sh -c 'echo tea > /app/cart.txt; ls /app'"}
@@ -117,10 +97,6 @@ scene:
       checks:
       - {script: kubectl exec web-a -- cat /app/cart.txt, output: tea}
     - text: That doesn't change the image, so [web-b](pod/default/web-b) still has only the [original files]('index.html' | 'server.js').
-      passage: >-
-        A second Pod, [`web-b`](pod/default/web-b), runs the same image, yet it has only the
-        [original files]('index.html' | 'server.js'). Each container keeps its changes to itself. That's why one image
-        can start any number of identical copies.
       view: {diagram: pod, focus: pod/web-b}
       output: true
       timeline:
@@ -141,10 +117,6 @@ scene:
       checks:
       - {script: kubectl exec web-a -- cat /app/cart.txt, output: tea}
     - text: You stop the main process, and the kubelet starts a [new container](container/*) in the same Pod.
-      passage: >-
-        To find out, you kill the shop, process 1 in its container. Every node runs a background program, the
-        **kubelet**, that looks after its containers. The timeline shows the old container exit, and the kubelet start a
-        [new one](container/*) in the same Pod.
       show: [all]
       point: "'Restarted' | 'exit 0'"
       timeline:
@@ -154,9 +126,6 @@ scene:
       checks:
       - expect: {kind: Pod, metadata: {name: web-a, $original: true}, status: {containerStatuses: [{restartCount: 1, ready: true}]}}
     - text: The [new container](container/*) has only the [image's files]('index.html' | 'server.js'). The cart is lost.
-      passage: >-
-        The [new container](container/*) has the [image's files]('index.html' | 'server.js'), and the cart is gone.
-        Anything worth keeping has to be stored outside the container, as a later chapter shows.
       show: [all]
       output: true
       timeline:
@@ -174,10 +143,6 @@ scene:
     view: {diagram: pod, focus: pod/web-c}
     stages:
     - text: With a [typo in the tag]('web:v11'), the Pod is created, but its container can't start.
-      passage: >-
-        Nodes download, or **pull**, images from a server called a **registry**. Here, `kubectl run` creates a Pod with
-        a [mistyped tag]('web:v11'), which the registry doesn't have. The Pod reports `ErrImagePull`, and the kubelet
-        keeps trying.
       show: [all]
       point: "'ErrImagePull' | 'ImagePullBackOff'"
       timeline:

@@ -93,9 +93,6 @@ scene:
   docs: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/
   chapter:
     summary: You describe what you want in a file, and Kubernetes works to make the cluster match it.
-    intro: >-
-      You could set up a whole shop by typing commands, but six months later you wouldn't remember which ones. With
-      Kubernetes, you write down the result that you want, and the cluster works out the steps.
     lesson: first-manifest
     task:
       text: >-
@@ -115,27 +112,14 @@ scene:
     text: A manifest describes an object, and kubectl apply creates it.
     stages:
     - text: The shop's [api](deployment/default/api) is running, but without a file, its setup is hard to review or repeat.
-      passage: >-
-        Kubernetes keeps a record, called an **object**, of everything it manages. The shop's
-        [`api`](deployment/default/api) is a **Deployment**, an object that keeps a number of identical Pods running.
-        Those copies of the application are its **replicas**. You can ignore the ReplicaSet box and the switches for
-        now.
       view: {diagram: deployment, focus: deployment/api}
       show: [all]
       checks:
       - expect: {kind: Deployment, metadata: {name: api}, status: {readyReplicas: 1}}
     - text: A manifest describes an object's [kind]('kind:'), its [name]('  name:') and its desired state, the [spec]('spec:' | 'replicas:').
-      passage: >-
-        To add the shop's web server, you write a **manifest**, a file that describes an object. Its format is YAML, in
-        which indentation shows what belongs to what. It gives the object's [kind]('kind:'), its [name]('  name:') and
-        its [**spec**]('spec:' | 'replicas:'), the state that you want: two replicas.
       view: {diagram: deployment, focus: deployment/api}
       manifest: {file: web.yaml, lines: 1-6}
     - text: Apply the file, and Kubernetes creates the [Deployment](deployment/default/web) and its [two Pods](pod/default/web-*).
-      passage: >-
-        `kubectl apply` sends the file to the cluster. Kubernetes stores the [Deployment](deployment/default/web),
-        notices that it has no Pods, and starts [two](pod/default/web-*). You never told it to start anything, only how
-        many Pods there should be.
       point: deployment/default/web '2 '
       timeline:
       - {at: 500ms, run: kubectl apply -f web.yaml}
@@ -148,10 +132,6 @@ scene:
     - text: "You edit the file to ask for [three replicas]('replicas: 3'). The cluster still has [two Pods](pod/default/web-*)."
       manifest: {file: edited.yaml, from: web.yaml, lines: 5-6}
     - text: "kubectl diff compares [the cluster]('replicas: 2') with [the file]('replicas: 3'), and changes nothing."
-      passage: >-
-        Business grows, so you change the number to 3 and save the file as `edited.yaml`. Nothing happens, because the
-        cluster doesn't watch your files. `kubectl diff` previews the change: [the cluster]('replicas: 2') says 2, and
-        [the file]('replicas: 3') says 3.
       show: [deployment/default/web, pod/default/web-*]
       output: true
       # kubectl diff exits with 1 when it finds a difference.
@@ -177,11 +157,6 @@ scene:
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 2}}
     - text: "The object holds both: the [spec]('spec:' | deployment/default/web@spec.replicas) asks for three Pods, and the [status]('status:' | 'readyReplicas' | deployment/default/web@status) has two ready."
-      passage: >-
-        You apply the file, and read the object back with `kubectl get`. Its
-        [spec]('spec:' | deployment/default/web@spec.replicas) already says 3. Its
-        [**status**]('status:' | 'readyReplicas' | deployment/default/web@status), where Kubernetes reports what it
-        observes, counts only two ready Pods, because the third is still starting.
       show: [pod/default/web-*, "'replicas:'"]
       output: true
       timeline:
@@ -191,11 +166,6 @@ scene:
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 2}}
     - text: Once the third Pod is ready, the [spec]('spec:' | deployment/default/web@spec.replicas) and the [status]('status:' | 'readyReplicas' | deployment/default/web@status) agree.
-      passage: >-
-        A few seconds later, [spec]('spec:' | deployment/default/web@spec.replicas) and
-        [status]('status:' | 'readyReplicas' | deployment/default/web@status) agree. Kubernetes keeps comparing what you
-        want with what exists, and acts on any difference. This is called **reconciling**, and nearly everything in this
-        guide works that way.
       show: [pod/default/web-*, "'replicas:'"]
       output: true
       timeline:
@@ -207,9 +177,6 @@ scene:
     text: kubectl scale changes the cluster, but not the file.
     stages:
     - text: On a busy day, you scale to [four Pods](pod/default/web-*) by hand, and don't update the file.
-      passage: >-
-        You can also change a spec without a file. On a busy day, `kubectl scale` gets you
-        [four Pods](pod/default/web-*) in a hurry. That command doesn't touch your file.
       show: [deployment/default/web]
       point: deployment/default/web '4 '
       timeline:
@@ -234,10 +201,6 @@ scene:
       checks:
       - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 5}}
     - text: "Apply sets [replicas](deployment/default/web@spec.replicas) back to the [file's value]('replicas: 3'), so two Pods terminate."
-      passage: >-
-        You scale once more, to five, and then a colleague applies the file. Apply sets
-        [replicas](deployment/default/web@spec.replicas) back to the [file's value]('replicas: 3') without a warning,
-        and two Pods are **Terminating**, or shutting down. To make a change last, put it in the file.
       show: [pod/default/web-*]
       manifest: {file: edited.yaml, lines: 5-6}
       timeline:
