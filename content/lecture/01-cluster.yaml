@@ -66,14 +66,32 @@ scene:
       hint: >-
         Controllers act when something that you asked for is missing. Only `web` has a Deployment. The other two Pods
         were created by hand, so nothing would replace them.
-      success: >-
-        A controller created a replacement, the scheduler chose its node, and the kubelet there started it. This time
-        nothing waited six minutes, because a deletion leaves no doubt that the Pod is going away.
       checks:
       - history: {event: Added, kind: Pod, selector: app=web}
       - expect: {kind: Pod, metadata: {labels: {app: web}, deletionTimestamp: null}, status: {conditions: [{type: Ready, status: "True"}]}}
+      failed:
+      - when:
+          any:
+          - {expect: {kind: Pod, metadata: {name: api, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+          - {expect: {kind: Pod, metadata: {name: db, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted a Pod that was created by hand. No controller looks after it, so nothing replaces it, and the shop
+          has lost a part. Only `web` has a Deployment.
+      hints:
+      - when: {expect: {kind: Pod, status: {conditions: [{reason: Unschedulable}]}}}
+        text: >-
+          A controller created the replacement, but the scheduler has found no node for it. Uncordon a node, so that it
+          accepts new Pods.
+      success: >-
+        A controller created a replacement, the scheduler chose its node, and the kubelet there started it. This time
+        nothing waited six minutes, because a deletion leaves no doubt that the Pod is going away.
       solution:
       - kubectl delete pod web-7887448d46-4n2zv
+      wrong:
+      - run: kubectl delete pod db
+        reply: You deleted a Pod
+      - run: kubectl delete pod api
+        reply: You deleted a Pod
   steps:
   - name: Overview
     text: Nodes run the shop's Pods, and the control plane can keep them running.

@@ -79,13 +79,27 @@ scene:
       hint: >-
         The handle with the play symbol, **Create a Pod**, sends the request as the administrator. A user without a role
         only gets as far as authorization.
-      success: >-
-        Your command named only a Pod and an image. Mutating admission added the LimitRange's CPU request, and etcd
-        stored that edited version.
       checks:
       - expect: {kind: Pod, metadata: {namespace: default, name: {$not: web}}, spec: {containers: [{resources: {requests: {cpu: 100m}}}]}}
+      hints:
+      - when: {component: {name: kube-apiserver, is: stopped}}
+        text: >-
+          The API server is stopped, so no request reaches even the first stage. Plug it in again.
+      - when: {ran: kubectl run --as}
+        text: >-
+          With `--as`, the request counts as another user's, and authorization rejects a user without a role before
+          admission sees the Pod. Create the Pod as yourself.
+      success: >-
+        Your command didn't mention CPU. Mutating admission added the LimitRange's CPU request, and etcd stored that
+        edited version.
       solution:
       - kubectl run demo --image=nginx:1.27
+      wrong:
+      - run: kubectl run demo --image=nginx:1.27 --as=bob
+        reply: With `--as`
+      - run:
+        - {fail: {component: kube-apiserver}}
+        reply: The API server is stopped
   steps:
   - name: Overview
     text: kubectl and the cluster's components all work through the API server.

@@ -65,14 +65,51 @@ scene:
       hint: >-
         Drag the slider to 5, and notice that only the number changes. **Plug in** starts the controller manager
         again.
+      checks:
+      - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 5}}
+      - {expect: {kind: Pod, metadata: {deletionTimestamp: null}, status: {containerStatuses: [{ready: true}]}}, atLeast: 5, atMost: 5}
+      hints:
+      - when:
+          all:
+          - component: {name: kube-controller-manager, is: stopped}
+          - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 5}}
+        text: >-
+          The ReplicaSet asks for five Pods, but that's only a record. No controller acts on it while the controller
+          manager is stopped.
+      - when:
+          all:
+          - component: {name: kube-controller-manager, is: running}
+          - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: {$not: 5}}}
+        text: >-
+          The controller manager is running, but it aims for the number in the ReplicaSet, and that isn't five.
+      - when:
+          all:
+          - component: {name: kube-controller-manager, is: stopped}
+          - ran: kubectl delete pod
+        text: >-
+          Deleting a Pod doesn't wake the controller. Nothing is replaced while the controller manager is stopped.
+      - when:
+          all:
+          - component: {name: kube-controller-manager, is: stopped}
+          - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: {$not: 3}}}
+        text: >-
+          You changed the number, but not to five. The controller manager is also still needed to act on it.
       success: >-
         The controller didn't need to know what happened while it was stopped. It counted the Pods, compared that with
-        the desired number, and created the rest.
-      checks:
-      - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 5}, status: {readyReplicas: 5}}
+        the desired number, and made up the difference.
       solution:
       - kubectl scale replicaset web --replicas=5
       - {fix: {component: kube-controller-manager}}
+      wrong:
+      - run: kubectl scale replicaset web --replicas=5
+        reply: The ReplicaSet asks for five
+      - run:
+        - {fix: {component: kube-controller-manager}}
+        reply: The controller manager is running
+      - run: kubectl delete pod web-dbjjc
+        reply: Deleting a Pod
+      - run: kubectl scale replicaset web --replicas=4
+        reply: You changed the number
   steps:
   - name: Scale up
     text: A controller finds two Pods where four are desired, and creates two more.

@@ -94,14 +94,34 @@ scene:
         a node.
       hint: >-
         The total doesn't matter. Look for the single node with the most CPU free, and request exactly that much.
+      checks:
+      - expect: {kind: Pod, spec: {nodeName: node-2, containers: [{resources: {requests: {cpu: 2500m}}}]}}
+      hints:
+      - when: {component: {name: kube-scheduler, is: stopped}}
+        text: >-
+          The scheduler is stopped, so no new Pod gets a node, however small it is. Plug it in again.
+      - when: {expect: {kind: Pod, metadata: {name: report}, spec: {containers: [{resources: {requests: {cpu: {$atLeast: 3}}}}]}}}
+        text: >-
+          No single node has that much CPU free, so your Pod stays Pending. The free CPUs of several nodes don't add up.
+      - when: {expect: {kind: Pod, metadata: {name: report}, spec: {nodeName: {$not: null}, containers: [{resources: {requests: {cpu: {$atMost: 2}}}}]}}}
+        text: >-
+          Your Pod got a node, but a larger one would fit too.
       success: >-
         A request of 2.5 CPUs fills `node-2` exactly, and no other node passes the filter. The waiting `batch` Pod
         didn't hold yours up.
-      checks:
-      - expect: {kind: Pod, spec: {nodeName: node-2, containers: [{resources: {requests: {cpu: 2500m}}}]}}
       solution:
       - |-
         echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: report, image: "nginx:1.27", resources: {requests: {cpu: 2500m, memory: 1Gi}}}]}}' | kubectl replace --force -f -
+      wrong:
+      - run: |-
+          echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: report, image: "nginx:1.27", resources: {requests: {cpu: 5000m, memory: 1Gi}}}]}}' | kubectl replace --force -f -
+        reply: No single node
+      - run: |-
+          echo '{apiVersion: v1, kind: Pod, metadata: {name: report, labels: {orrery.dev/demo: scheduler}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: report, image: "nginx:1.27", resources: {requests: {cpu: 2000m, memory: 1Gi}}}]}}' | kubectl replace --force -f -
+        reply: Your Pod got a node
+      - run:
+        - {fail: {component: kube-scheduler}}
+        reply: The scheduler is stopped
   steps:
   - name: Score
     text: A new Pod fits on every node, and the emptiest one scores highest.

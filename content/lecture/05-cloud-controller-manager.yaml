@@ -61,14 +61,60 @@ scene:
       from: "2/4"
       hint: >-
         Change what you ask for, and let the controller do the rest. The Service's type has a handle.
-      success: >-
-        A `ClusterIP` Service needs no load balancer, so the controller had AWS delete it. You changed one field, and
-        a controller made the world match. That's the end of the guide. Thanks for reading.
       checks:
-      - expect: {kind: Service, metadata: {name: web}, spec: {type: {$not: LoadBalancer}}, status: {loadBalancer: {ingress: null}}}
+      - expect: {kind: Service, metadata: {name: web, finalizers: null}, spec: {type: ClusterIP}}
       - expect: {kind: Event, reason: DeletedLoadBalancer, involvedObject: {name: web}}
+      hints:
+      - when: {component: {name: cloud-controller-manager, is: stopped}}
+        text: >-
+          Stopping the cloud controller manager doesn't remove the load balancer. It's the component that would ask AWS
+          to delete it, so plug it in again.
+      - when:
+          all:
+          - expect: {kind: Service, metadata: {name: web}, spec: {type: ClusterIP}}
+          - expect: {kind: Event, reason: SyncLoadBalancerFailed}
+        text: >-
+          The Service no longer asks for a load balancer, but a call to AWS has failed. The controller keeps trying,
+          with growing pauses, and needs the cloud API to be connected.
+      - when:
+          any:
+          - component: {name: kubelet, node: node-1, is: stopped}
+          - component: {name: kubelet, node: node-2, is: stopped}
+        text: >-
+          Powering off a node stops its Pods, but AWS keeps the load balancer, and keeps billing for it. It exists
+          because the Service asks for one.
+      success:
+      - when:
+          any:
+          - component: {name: kubelet, node: node-1, is: stopped}
+          - component: {name: kubelet, node: node-2, is: stopped}
+        text: >-
+          The controller had AWS delete the load balancer, because a `ClusterIP` Service needs none. You also powered
+          off a node, which wasn't necessary, and which stops any Pods on it.
+      - text: >-
+          A `ClusterIP` Service needs no load balancer, so the controller had AWS delete it. You changed one field, and
+          a controller made the world match.
       solution:
       - kubectl patch service web -p '{"spec":{"type":"ClusterIP"}}'
+      wrong:
+      - run:
+        - {fail: {component: cloud-controller-manager}}
+        - |-
+          kubectl patch service web -p '{"spec":{"type":"ClusterIP"}}'
+        reply: Stopping the cloud controller manager
+      - run:
+        - {fail: {cloud: api}}
+        - |-
+          kubectl patch service web -p '{"spec":{"type":"ClusterIP"}}'
+        reply: The Service no longer asks
+      - run:
+        - {fail: {node: node-1}}
+        reply: Powering off a node
+      - run:
+        - {fail: {node: node-1}}
+        - |-
+          kubectl patch service web -p '{"spec":{"type":"ClusterIP"}}'
+        reply: The controller had AWS delete
   steps:
   - name: Overview
     text: These controllers connect the cluster to a cloud provider, here AWS.

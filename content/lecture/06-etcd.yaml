@@ -62,21 +62,59 @@ scene:
     lesson: etcd
     task:
       text: >-
-        Now only `etcd-3` is stopped, and the leader, `etcd-1`, needs a new disk. Switch off `etcd-1`, and leave the
-        cluster with a quorum.
+        Now only `etcd-3` is stopped, and the leader, `etcd-1`, needs a new disk. Switch off `etcd-1` without ever
+        losing the quorum.
       from: "3/2"
       hint: >-
         Each member has a switch. Two must be running, so bring `etcd-3` back first.
-      success: >-
-        Any two members are a majority, so `etcd-2` and `etcd-3` can elect a new leader and carry on. Real clusters
-        are upgraded like this, one member at a time.
       checks:
       - component: {name: etcd-1, is: stopped}
       - component: {name: etcd-2, is: running}
       - component: {name: etcd-3, is: running}
+      failed:
+      - when:
+          any:
+          - all:
+            - component: {name: etcd-1, is: stopped}
+            - component: {name: etcd-2, is: stopped}
+          - all:
+            - component: {name: etcd-1, is: stopped}
+            - component: {name: etcd-3, is: stopped}
+          - all:
+            - component: {name: etcd-2, is: stopped}
+            - component: {name: etcd-3, is: stopped}
+        text: >-
+          That was an outage. With two of its three members stopped, etcd lost its quorum, and no object could be
+          created, changed or deleted. Bring one member back before you stop the next.
+      hints:
+      - when: {component: {name: etcd-2, is: stopped}}
+        text: >-
+          The other two members are a quorum, but `etcd-2` isn't the one that needs a disk. Start it again before you
+          stop `etcd-1`.
+      - when:
+          all:
+          - component: {name: etcd-1, is: running}
+          - component: {name: etcd-3, is: running}
+        text: >-
+          All three members are running, so the cluster can now spare one.
+      success: >-
+        Any two members are a majority, so `etcd-2` and `etcd-3` can elect a new leader and carry on. Real clusters
+        are upgraded like this, one member at a time.
       solution:
       - {fix: {component: etcd-3}}
       - {fail: {component: etcd-1}}
+      wrong:
+      - run:
+        - {fail: {component: etcd-1}}
+        - {fix: {component: etcd-3}}
+        reply: That was an outage
+      - run:
+        - {fail: {component: etcd-2}}
+        reply: That was an outage
+      - run:
+        - {fix: {component: etcd-3}}
+        - {fail: {component: etcd-2}}
+        reply: The other two members
   steps:
   - name: Write
     text: etcd stores each object under a key, and copies it to every member.

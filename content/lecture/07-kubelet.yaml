@@ -58,15 +58,32 @@ scene:
       from: "2/3"
       hint: >-
         Press **Crash**, wait until nginx is running, and press it again.
-      success: >-
-        The first restart was immediate, but the kubelet waited about 10 seconds before the second. By default, that
-        delay doubles with each crash, up to five minutes. A container that is waiting it out shows
-        **CrashLoopBackOff**.
       checks:
       - expect: {kind: Pod, metadata: {name: web}, status: {containerStatuses: [{restartCount: {$atLeast: 2}}]}}
+      hints:
+      - when: {component: {name: kubelet, node: node-1, is: stopped}}
+        text: >-
+          Stopping the kubelet doesn't stop its containers, and a stopped kubelet restarts nothing. Plug it in again.
+      - when: {expect: {kind: Pod, metadata: {name: web}, status: {containerStatuses: [{restartCount: 1, state: {running: {$not: null}}}]}}}
+        text: >-
+          The kubelet has restarted nginx once. Crash it again, and count the seconds.
+      - when: {expect: {kind: Pod, metadata: {name: web}, status: {containerStatuses: [{restartCount: 1}]}}}
+        text: >-
+          nginx has exited for the second time, and the kubelet hasn't started it again yet.
+      success: >-
+        The kubelet restarts a container at once after its first crash, but waits about 10 seconds after the second. By
+        default, that delay doubles with each crash, up to five minutes, and is forgotten after ten minutes without one.
+        A container that is waiting it out shows **CrashLoopBackOff**.
       solution:
       - {fail: {pod: default/web}}
       - {fail: {pod: default/web}}
+      wrong:
+      - run:
+        - {fail: {component: kubelet, node: node-1}}
+        reply: Stopping the kubelet
+      - run:
+        - {fail: {pod: default/web}}
+        reply: The kubelet has restarted nginx once
   steps:
   - name: Watch
     text: Each node's kubelet watches for Pods that are assigned to that node.

@@ -75,13 +75,24 @@ scene:
         the addresses in the rules.
       hint: >-
         Sending more requests won't change the rules. **Plug in** starts the component that writes them.
+      checks:
+      - request: {get: "http://web/", from: client, times: 3, status: 200}
+      hints:
+      - when:
+          all:
+          - component: {name: kube-proxy, node: node-1, is: stopped}
+          - ran: kubectl exec client
+        text: >-
+          Another request meets the same stale rules, which send it to an address that no Pod has. Only kube-proxy
+          rewrites them, and it's stopped.
       success: >-
         kube-proxy read the current EndpointSlice and replaced the stale rules. The client is calling the same address
         as ever, and reaches the new Pods.
-      checks:
-      - request: {get: "http://web/", from: client, times: 3, status: 200}
       solution:
       - {fix: {component: kube-proxy, node: node-1}}
+      wrong:
+      - run: kubectl exec client -- wget -qO- -T 3 http://web/
+        reply: Another request
   steps:
   - name: Rules
     text: kube-proxy's rules send each connection to one of the Service's Pods.

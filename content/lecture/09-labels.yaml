@@ -84,15 +84,49 @@ scene:
       from: "3/1"
       hint: >-
         The × on a label removes it. Which Pods should stop matching the selector?
-      success: >-
-        Only `web-a` matches the selector now, so it's the only endpoint. The other Pods are still running, and a label
-        would bring them back.
       checks:
       - expect: {kind: EndpointSlice, metadata: {labels: {kubernetes.io/service-name: web}}, endpoints: {$exactly: [{targetRef: {name: web-a}}]}}
       - {expect: {kind: Pod, metadata: {namespace: default, deletionTimestamp: null}}, atLeast: 4}
+      failed:
+      - when: {expect: {kind: Pod, metadata: {deletionTimestamp: null}}, atLeast: 0, atMost: 3}
+        text: >-
+          You deleted a Pod, and nothing replaces these. A Pod doesn't have to stop to leave a Service. It only has to
+          stop matching the selector.
+      hints:
+      - when: {expect: {kind: Service, metadata: {name: web}, spec: {selector: {$not: {$exactly: {app: web}}}}}}
+        text: >-
+          You changed the selector. It can't name a Pod, so it picks out `web-a` only if that Pod alone has the labels
+          that it asks for.
+      - when: {expect: {kind: Pod, metadata: {name: web-a, labels: {$not: {app: web}}}}}
+        text: >-
+          `web-a` doesn't have the label `app=web`, so it gets no requests at all. It's the one Pod that needs that
+          label.
+      - when: {expect: {kind: Pod, metadata: {name: db, labels: {app: web}}}}
+        text: >-
+          `db` has the label `app=web` now, so the Service sends web requests to the database too.
+      - when: {expect: {kind: Pod, metadata: {labels: {app: web}}}, atLeast: 2, atMost: 2}
+        text: >-
+          Two Pods still match the selector, so they share the requests.
+      - when: {expect: {kind: Pod, metadata: {name: db, labels: {$not: {app: db}}}}}
+        text: >-
+          The selector didn't match `app=db`, so removing that label made no difference to the Service.
+      success: >-
+        Only `web-a` matches the selector now, so it's the only endpoint. The other Pods are still running, and a label
+        would bring them back.
       solution:
       - kubectl label pod web-b app-
       - kubectl label pod web-c app-
+      wrong:
+      - run: kubectl delete pod web-b
+        reply: You deleted a Pod
+      - run: kubectl set selector service web app=web-a
+        reply: You changed the selector
+      - run: kubectl label pod web-a app-
+        reply: "`web-a` doesn't have"
+      - run: kubectl label pod web-b app-
+        reply: Two Pods still match
+      - run: kubectl label pod db app-
+        reply: The selector didn't match
   steps:
   - name: Match
     text: The Service selects every Pod that has the label app=web.

@@ -92,9 +92,6 @@ scene:
       from: "2/2"
       hint: >-
         Deleting the Pod would stop all its containers. Use **Restart**, the circular arrow, on just one of them.
-      success: >-
-        Only `app` was replaced, and `setup` didn't run again. The IP address and the volume belong to the Pod, so the
-        new container serves the same page at the same address.
       checks:
       - expect:
           kind: Pod
@@ -102,8 +99,19 @@ scene:
           status:
             initContainerStatuses: [{name: sidecar, restartCount: 0}]
             containerStatuses: [{name: app, restartCount: {$atLeast: 1}, ready: true}]
+      failed:
+      - when: {expect: {kind: Pod, metadata: {name: web, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          Deleting the Pod stops all of its containers, including the sidecar, and discards its volume. This Pod has no
+          controller, so nothing replaces it.
+      success: >-
+        Only `app` was replaced, and `setup` didn't run again. The IP address and the volume belong to the Pod, so the
+        new container serves the same page at the same address.
       solution:
       - kubectl exec web -c app -- sh -c 'kill 1'
+      wrong:
+      - run: kubectl delete pod web
+        reply: Deleting the Pod
   steps:
   - name: Init
     text: This Pod has three containers, and its init container runs first.

@@ -85,9 +85,6 @@ scene:
       from: "2/3"
       hint: >-
         The old ReplicaSet still has the template for v1, so **Roll back** to it. **Replicas** sets the number of Pods.
-      success: >-
-        Four Pods run v1. Going back changed the template, which started a rollout. Scaling only changed the count, so
-        it added no revision.
       checks:
       - expect:
           kind: Deployment
@@ -95,9 +92,57 @@ scene:
           spec: {replicas: 4, template: {spec: {containers: [{image: "web:v1"}]}}}
           status: {replicas: 4}
       - expect: {kind: ReplicaSet, spec: {template: {spec: {containers: [{image: "web:v1"}]}}}, status: {readyReplicas: 4}}
+      hints:
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {paused: true}}}
+        text: >-
+          The rollout is paused, so a change to the template doesn't reach the Pods, and you can't roll back. Resume it.
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{image: {$not: {$anyOf: ["web:v1", "web:v2"]}}}]}}}}}
+        text: >-
+          The template's image is now neither v1 nor v2. The version that worked is `web:v1`.
+      - when:
+          all:
+          - expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{image: "web:v2"}]}}}}
+          - ran: kubectl delete pod
+        text: >-
+          A deleted Pod's replacement comes from a template too, and the Deployment's template still says v2.
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: {$not: 3}, template: {spec: {containers: [{image: "web:v2"}]}}}}}
+        text: >-
+          Scaling only changes the number of Pods. The template still says v2, which has the bug.
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: {$not: 4}, template: {spec: {containers: [{image: "web:v1"}]}}}}}
+        text: >-
+          The template says v1 again, but the Deployment doesn't ask for four replicas.
+      success:
+      - when: {ran: kubectl scale --replicas=0}
+        text: >-
+          Four Pods run v1, but on the way you scaled to zero, which closed the shop. A rollback alone replaces the Pods
+          gradually, while the others keep serving.
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{readinessProbe: null}]}}}}}
+        text: >-
+          Four Pods run v1, but the template has lost its readiness probe. The next rollout will send requests to Pods
+          that may not be listening yet.
+      - text: >-
+          Four Pods run v1. Going back changed the template, which started a rollout. Scaling only changed the count, so
+          it added no revision.
       solution:
       - kubectl rollout undo deployment/web
       - kubectl scale deployment/web --replicas=4
+      wrong:
+      - run: kubectl scale deployment/web --replicas=4
+        reply: Scaling only changes
+      - run: kubectl rollout undo deployment/web
+        reply: The template says v1 again
+      - run: kubectl delete pod web-85dcff495-9vz6j
+        reply: A deleted Pod's replacement
+      - run: kubectl rollout pause deployment/web
+        reply: The rollout is paused
+      - run: kubectl set image deployment/web web=web:1
+        reply: The template's image
+      - run:
+        - kubectl rollout undo deployment/web
+        - |-
+          kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":null}]}}}}'
+        - kubectl scale deployment/web --replicas=4
+        reply: Four Pods run v1, but the template
   steps:
   - name: Scale
     text: Ask for three replicas, and the Deployment runs three identical Pods.

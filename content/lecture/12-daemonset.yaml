@@ -106,16 +106,55 @@ scene:
       from: "1/2"
       hint: >-
         A deleted agent just comes back. Use the handles on the nodes' labels to change which nodes match.
-      success: >-
-        Only `node-3` matches the selector now. The DaemonSet created a Pod there and deleted the other two, and you
-        never gave it a number.
       checks:
       - expect: {kind: DaemonSet, metadata: {name: agent}, status: {desiredNumberScheduled: 1, numberReady: 1}}
       - expect: {kind: Pod, metadata: {labels: {app: agent}, deletionTimestamp: null}, spec: {nodeName: node-3}, status: {phase: Running}}
+      - {expect: {kind: Pod, metadata: {labels: {app: agent}, deletionTimestamp: null}}, atMost: 1}
+      hints:
+      - when: {expect: {kind: DaemonSet, status: {desiredNumberScheduled: 0}}}
+        text: >-
+          No node matches the node selector now, so the DaemonSet runs no agent at all. `node-3` has to match it.
+      - when:
+          all:
+          - expect: {kind: DaemonSet, status: {desiredNumberScheduled: {$atLeast: 2}}}
+          - expect: {kind: Pod, metadata: {labels: {app: agent}, deletionTimestamp: null}, spec: {nodeName: node-3}}
+        text: >-
+          `node-3` has its agent, but it isn't the only node that matches the node selector.
+      - when:
+          all:
+          - expect: {kind: DaemonSet, status: {desiredNumberScheduled: 1}}
+          - {expect: {kind: Pod, metadata: {labels: {app: agent}, deletionTimestamp: null}, spec: {nodeName: node-3}}, atLeast: 0, atMost: 0}
+        text: >-
+          Only one node matches the node selector, but `node-3` has no agent. An agent doesn't move: its node has to
+          match.
+      - when: {ran: kubectl delete pod}
+        text: >-
+          The DaemonSet replaces a deleted agent on the same node, for as long as that node matches the node selector.
+      success:
+      - when: {expect: {kind: DaemonSet, spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: node-3}}}}}}
+        text: >-
+          The agent runs only on `node-3`, because the selector now asks for that hostname. That works, but adding a
+          node means editing the DaemonSet again. With a label of your own, you would only label the node.
+      - text: >-
+          Only `node-3` matches the selector now. The DaemonSet created a Pod there and deleted the other two, and you
+          never gave it a number.
       solution:
       - kubectl label node node-3 logs=on
       - kubectl label node node-1 logs-
       - kubectl label node node-2 logs-
+      wrong:
+      - run: kubectl delete pod agent-tsjqh
+        reply: The DaemonSet replaces
+      - run: kubectl label node node-3 logs=on
+        reply: "`node-3` has its agent"
+      - run: kubectl label node node-1 logs-
+        reply: Only one node matches
+      - run: |-
+          kubectl patch daemonset agent --type=json -p '[{"op":"add","path":"/spec/template/spec/nodeSelector","value":{"logs":"off"}}]'
+        reply: No node matches
+      - run: |-
+          kubectl patch daemonset agent --type=json -p '[{"op":"add","path":"/spec/template/spec/nodeSelector","value":{"kubernetes.io/hostname":"node-3"}}]'
+        reply: The agent runs only
   steps:
   - name: Label
     text: Each node with the label logs=on gets one agent Pod.

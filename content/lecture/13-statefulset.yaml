@@ -84,15 +84,47 @@ scene:
       hint: >-
         Each new replica gets a volume. Raise **Replicas**, wait for the new Pod, and remember what scaling down
         leaves behind.
+      checks:
+      - expect: {kind: StatefulSet, metadata: {name: db}, spec: {replicas: 1}, status: {replicas: 1}}
+      - {expect: {kind: PersistentVolumeClaim, status: {phase: Bound}}, atLeast: 2, atMost: 2}
+      failed:
+      - when: {expect: {kind: PersistentVolumeClaim, status: {phase: Bound}}, atLeast: 3}
+        text: >-
+          A third Pod got a third volume. Scaling down keeps every claim, so it can't bring you back to two.
+      hints:
+      - when: {expect: {kind: StatefulSet, spec: {replicas: 0}}}
+        text: >-
+          With no replicas, the database is down. Its storage stays, but you need one Pod too.
+      - when:
+          all:
+          - expect: {kind: StatefulSet, spec: {replicas: {$atLeast: 2}}}
+          - {expect: {kind: PersistentVolumeClaim, status: {phase: Bound}}, atLeast: 2}
+        text: >-
+          There are two volumes now, but the StatefulSet asks for more than one Pod.
+      - when:
+          all:
+          - expect: {kind: StatefulSet, spec: {replicas: 1}}
+          - ran: kubectl delete pod
+        text: >-
+          A deleted Pod's replacement has the same name, and reuses the same claim. Only a new replica gets a new
+          volume.
       success: >-
         The StatefulSet removed the extra Pod, and kept its claim and its volume. Scale up again, and a new `db-1`
         gets that same volume back.
-      checks:
-      - expect: {kind: StatefulSet, metadata: {name: db}, spec: {replicas: 1}, status: {replicas: 1}}
-      - {expect: {kind: PersistentVolumeClaim, status: {phase: Bound}}, atLeast: 2}
       solution:
       - kubectl scale statefulset/db --replicas=2
       - kubectl scale statefulset/db --replicas=1
+      wrong:
+      - run: kubectl delete pod db-0
+        reply: A deleted Pod's replacement
+      - run: kubectl scale statefulset/db --replicas=0
+        reply: With no replicas
+      - run: kubectl scale statefulset/db --replicas=2
+        reply: There are two volumes
+      - run:
+        - kubectl scale statefulset/db --replicas=2
+        - kubectl scale statefulset/db --replicas=3
+        reply: A third Pod
   steps:
   - name: Scale up
     text: The Pods start in order, each with a stable name and its own volume.

@@ -94,15 +94,52 @@ scene:
       from: "3/1"
       hint: >-
         **Suspend** stops the CronJob from creating Jobs. The **Run** handle creates one right away.
-      success: >-
-        Suspending a CronJob stops only its schedule. The Job that you created is an object of its own, so it ran to
-        completion regardless.
       checks:
       - expect: {kind: CronJob, metadata: {name: report}, spec: {suspend: true}}
       - expect: {kind: Job, metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}, status: {succeeded: 1}}
+      hints:
+      - when:
+          all:
+          - expect: {kind: CronJob, spec: {suspend: true}}
+          - {expect: {kind: Job, metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}}, atLeast: 0, atMost: 0}
+        text: >-
+          The CronJob is suspended, so it won't create the last report. You have to create that Job yourself.
+      - when: {expect: {kind: CronJob, spec: {suspend: false, schedule: {$not: "*/5 * * * *"}}}}
+        text: >-
+          Another schedule only moves the reports to other times, and you'd have to remember the old one. A CronJob has
+          a switch for pausing.
+      - when:
+          all:
+          - expect: {kind: CronJob, spec: {suspend: false}}
+          - expect: {kind: Job, metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}}
+        text: >-
+          You created a Job by hand, but the CronJob is still active, and will create more on its schedule.
+      success:
+      - when: {expect: {kind: Job, metadata: {annotations: {cronjob.kubernetes.io/instantiate: manual}}}, atLeast: 2}
+        text: >-
+          The schedule is suspended, and you ran more than one last report. Each press created a Job of its own, which
+          is one reason to make such work safe to repeat.
+      - text: >-
+          Suspending a CronJob stops only its schedule. A Job that you create by hand is an object of its own, so it
+          runs whether or not the CronJob is suspended.
       solution:
       - kubectl patch cronjob report -p '{"spec":{"suspend":true}}'
       - kubectl create job report-manual --from=cronjob/report
+      wrong:
+      - run: |-
+          kubectl patch cronjob report -p '{"spec":{"suspend":true}}'
+        reply: The CronJob is suspended
+      - run: kubectl create job report-manual --from=cronjob/report
+        reply: You created a Job
+      - run: |-
+          kubectl patch cronjob report -p '{"spec":{"schedule":"0 0 1 1 *"}}'
+        reply: Another schedule
+      - run:
+        - kubectl create job report-manual --from=cronjob/report
+        - kubectl create job report-manual-2 --from=cronjob/report
+        - |-
+          kubectl patch cronjob report -p '{"spec":{"suspend":true}}'
+        reply: The schedule is suspended
   # Each manifest is applied at 0s, because the diagram needs its object.
   steps:
   - name: Job

@@ -85,21 +85,52 @@ scene:
     lesson: service
     task:
       text: >-
-        The Service works again, with two Pods. Get both replaced by new ones, while the client keeps using the same
-        address.
+        The Service has two Pods. Get both replaced by new ones, without an outage and without changing the Service.
       from: "1/6"
       hint: >-
-        Delete one Pod with its trash can handle, wait for the replacement, and then delete the other. Leave the Service
-        alone.
-      success: >-
-        Neither of the original Pods serves the client now. The EndpointSlice picked up the new addresses, and the
-        cluster IP never changed.
+        Delete one Pod with its trash can handle, wait until the replacement is ready, and then delete the other.
       checks:
       - {expect: {kind: Pod, metadata: {labels: {app: web}, $original: false, deletionTimestamp: null}, status: {containerStatuses: [{ready: true}]}}, atLeast: 2}
       - expect: {kind: Service, metadata: {name: web}, spec: {clusterIP: 10.96.0.80, selector: {$exactly: {app: web}}, ports: [{targetPort: 8080}]}}
+      failed:
+      - when: {expect: {kind: Service, metadata: {name: web, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted the Service, and with it the name and the address that the client uses. Its Pods still run, but
+          the client can't find them.
+      - when: {history: {event: Modified, kind: Service, name: web}}
+        text: >-
+          You changed the Service, which decides where the client's requests go. It needs no change when Pods are
+          replaced, because its selector matches the new ones too.
+      - when: {expect: {kind: Pod, metadata: {labels: {app: web}, deletionTimestamp: null}, status: {containerStatuses: [{ready: true}]}}, atLeast: 0, atMost: 0}
+        text: >-
+          That was an outage. You took the second Pod away before the first replacement was ready, so the Service had no
+          ready Pod.
+      hints:
+      - when: {expect: {kind: Pod, metadata: {labels: {app: web}, $original: true, deletionTimestamp: null}}, atMost: 1}
+        text: >-
+          One of the original Pods is still in the Service. Take it away once the other one's replacement is ready.
+      success:
+      - when: {expect: {kind: Pod, metadata: {labels: {app: null}, deletionTimestamp: null}}}
+        text: >-
+          Two new Pods serve the client, at the same cluster IP. But removing a label doesn't stop a Pod: what you
+          unlabeled is still running, with no ReplicaSet to look after it.
+      - text: >-
+          Neither of the original Pods serves the client now. The EndpointSlice picked up the new addresses, and the
+          cluster IP never changed.
       solution:
       - kubectl delete pod web-688ff59dbf-mx778
       - kubectl delete pod web-688ff59dbf-9d5pc
+      wrong:
+      - run: kubectl delete service web
+        reply: You deleted the Service
+      - run: kubectl set selector service web app=new
+        reply: You changed the Service
+      - run: kubectl delete pod web-688ff59dbf-mx778
+        reply: One of the original Pods
+      - run:
+        - kubectl label pod web-688ff59dbf-mx778 app-
+        - kubectl label pod web-688ff59dbf-9d5pc app-
+        reply: Two new Pods serve
   steps:
   - name: Connect
     text: Pod IP addresses come and go, but a Service gives clients one stable address.

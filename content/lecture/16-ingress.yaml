@@ -174,21 +174,98 @@ scene:
       labor: you write rules, and a controller carries them out.
     lesson: ingress
     task:
-      text: >-
-        Requests for `shop.example/api` fail with 503. Get a Pod to answer them.
+      text: |
+        Requests for `shop.example/api` fail with 503. Get the `api` application to answer them again, and leave the
+        other sites working. You have the figure's handles, and these commands:
+
+        ```sh
+        kubectl rollout restart deployment api
+        ```
+
+        ```sh
+        kubectl scale deployment api --replicas=1
+        ```
+
+        ```sh
+        kubectl scale deployment web --replicas=2
+        ```
       from: "3/2"
       hint: >-
-        The rule needs a Service that has a Pod. Use the pencil handle beside `api:80` to send it to `web`, or scale
-        `api` up again.
-      success: >-
-        The request now matches a rule whose Service has a ready Pod, so it gets a 200. The controller noticed the
-        change by itself, and the client still uses the same URL.
+        Follow the rule for `/api` to its Service. Is the rule wrong, or is something missing behind it?
       checks:
+      - expect: {kind: Ingress, spec: {rules: [{host: shop.example, http: {paths: [{path: /api, backend: {service: {name: api}}}]}}]}}
+      - expect: {kind: Ingress, spec: {rules: [{host: shop.example, http: {paths: [{path: /, backend: {service: {name: web}}}]}}]}}
+      - expect: {kind: Ingress, spec: {rules: [{host: blog.example, http: {paths: [{path: /, backend: {service: {name: blog}}}]}}]}}
+      - expect: {kind: Deployment, metadata: {name: api}, status: {readyReplicas: {$atLeast: 1}}}
       - request: {get: "https://shop.example/api", from: outside, status: 200}
+      failed:
+      - when: {expect: {kind: Ingress, metadata: {name: shop, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted the Ingress, which held the rules for both hosts. Now the controller has no route to the shop or
+          the blog.
+      hints:
+      - when: {expect: {kind: Ingress, spec: {rules: [{host: shop.example, http: {paths: [{path: /api, backend: {service: {name: {$anyOf: [web, blog]}}}}]}}]}}}
+        text: >-
+          A rule now sends `/api` to another application, which doesn't have the shop's API. A 200 from there only hides
+          the outage. Point the rule at `api` again.
+      - when: {expect: {kind: Ingress, spec: {rules: [{host: shop.example, http: {paths: [{path: /api, backend: {service: {name: {$not: api}}}}]}}]}}}
+        text: >-
+          The rule for `/api` now names a Service that has none of the shop's Pods. It was right before, so point it at
+          `api` again.
+      - when: {expect: {kind: Ingress, spec: {rules: {$not: [{host: shop.example, http: {paths: [{path: /api}]}}]}}}}
+        text: >-
+          No rule has the path `/api` now, but that's what clients ask for. Changing the path doesn't give `api` a Pod,
+          so change it back.
+      - when:
+          any:
+          - expect: {kind: Ingress, spec: {rules: {$not: [{host: shop.example, http: {paths: [{path: /, backend: {service: {name: web}}}]}}]}}}
+          - expect: {kind: Ingress, spec: {rules: {$not: [{host: blog.example, http: {paths: [{path: /, backend: {service: {name: blog}}}]}}]}}}
+        text: >-
+          You changed a rule that was working. The path `/` belongs to `web` on `shop.example`, and to `blog` on
+          `blog.example`.
+      - when:
+          all:
+          - expect: {kind: Deployment, metadata: {name: api}, spec: {replicas: 0}}
+          - ran: kubectl rollout restart
+        text: >-
+          A restart replaces a Deployment's Pods, but `api` asks for none, so its Service still has no endpoints.
+      - when:
+          all:
+          - expect: {kind: Deployment, metadata: {name: api}, spec: {replicas: 0}}
+          - any:
+            - ran: kubectl scale deployment web
+            - ran: kubectl delete pod
+        text: >-
+          The Pods of `web` and `blog` aren't the problem. Requests for `/api` go only to the `api` Service, which has
+          no endpoints.
+      success: >-
+        An `api` Pod is ready, so its Service has an endpoint, and the request gets a 200. The rule was right all along,
+        and the controller noticed the new Pod by itself.
       solution:
-      - >-
-        kubectl patch ingress shop --type=json
-        -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/name","value":"web"}]'
+      - kubectl scale deployment api --replicas=1
+      wrong:
+      - run:
+        - |-
+          kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/name","value":"blog"}]'
+        - kubectl scale deployment api --replicas=1
+        reply: A rule now sends
+      - run: |-
+          kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/backend/service/name","value":"api-v2"}]'
+        reply: The rule for `/api` now names
+      - run: |-
+          kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/path","value":"/old"}]'
+        reply: No rule has the path
+      - run:
+        - |-
+          kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/name","value":"api"}]'
+        - kubectl scale deployment api --replicas=1
+        reply: You changed a rule
+      - run: kubectl rollout restart deployment api
+        reply: A restart replaces
+      - run: kubectl scale deployment web --replicas=2
+        reply: The Pods of `web`
+      - run: kubectl delete ingress shop
+        reply: You deleted the Ingress
   steps:
   - name: Paths
     text: The Ingress controller terminates TLS, and routes /api to api and other paths to web.

@@ -72,16 +72,36 @@ scene:
       from: "2/3"
       hint: >-
         Variables are set when a container starts, so you need a new container.
-      success: >-
-        The kubelet read the ConfigMap again when it started the new container. Restarting the container and replacing
-        the whole Pod both have that effect.
       checks:
       - expect: {kind: ConfigMap, metadata: {name: settings}, data: {greeting: hola}}
       - any:
         - expect: {kind: Pod, metadata: {labels: {app: web}}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
         - expect: {kind: Pod, metadata: {labels: {app: web}, $original: false}, status: {containerStatuses: [{ready: true}]}}
+      - {script: kubectl exec deploy/web -- printenv GREETING, output: hola}
+      hints:
+      - when: {expect: {kind: ConfigMap, metadata: {name: settings}, data: {greeting: {$not: hola}}}}
+        text: >-
+          The ConfigMap no longer says `hola`, so a new container wouldn't get that value either. Set it back.
+      - when: {history: {event: Modified, kind: ConfigMap, name: settings}}
+        text: >-
+          The ConfigMap says `hola` again, but no edit reaches the variable of a running container. It keeps the value
+          that it started with.
+      success: >-
+        The kubelet read the ConfigMap again when it started the new container. Restarting the container and replacing
+        the whole Pod both have that effect.
       solution:
       - kubectl exec web-665b5dc7fb-8tchs -c web -- sh -c 'kill 1'
+      wrong:
+      - run: |-
+          kubectl patch configmap settings -p '{"data":{"greeting":"hello"}}'
+        reply: The ConfigMap no longer says
+      - run:
+        - |-
+          kubectl patch configmap settings -p '{"data":{"greeting":"hello"}}'
+        - kubectl exec web-665b5dc7fb-8tchs -c web -- sh -c 'kill 1'
+        - |-
+          kubectl patch configmap settings -p '{"data":{"greeting":"hola"}}'
+        reply: The ConfigMap says `hola` again
   steps:
   - name: Read
     text: The Pod gets the ConfigMap's value as a file and as an environment variable.

@@ -88,14 +88,41 @@ scene:
       hint: >-
         The file is up to date, but the variable was set when the container started. Use the circular arrow on the
         container. **Restart the Pods** would replace the whole Pod.
-      success: >-
-        The new container has the new password in both places. To change a password for real, update the database and
-        the Secret, and then restart everything that read the old one.
       checks:
       - expect: {kind: Secret, metadata: {name: db}, stringData: {password: n3w-pass}}
       - expect: {kind: Pod, metadata: {$original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
+      - {script: "kubectl exec deploy/web -- sh -c 'printenv PASSWORD; cat /secrets/password' | xargs", output: n3w-pass n3w-pass}
+      failed:
+      - when: {history: {event: Added, kind: Pod, selector: app=web}}
+        text: >-
+          You replaced the whole Pod. That gets rid of the old password too, but the task was to keep the Pod. A new
+          container in it is enough.
+      hints:
+      - when: {expect: {kind: Secret, metadata: {name: db}, data: {password: {$not: bjN3LXBhc3M=}}}}
+        text: >-
+          The Secret already had the right password, and now it has another. Set it back to `n3w-pass`.
+      - when: {history: {event: Modified, kind: Secret, name: db}}
+        text: >-
+          The Secret holds `n3w-pass` again. The file follows an edit after about a minute, but the variable keeps the
+          value that its container started with.
+      success: >-
+        The new container has the new password in both places. To change a password for real, update the database and
+        the Secret, and then restart everything that read the old one.
       solution:
       - kubectl exec web-7fc464ccb8-pcxtx -c web -- sh -c 'kill 1'
+      wrong:
+      - run: kubectl delete pod web-7fc464ccb8-pcxtx
+        reply: You replaced the whole Pod
+      - run: |-
+          kubectl patch secret db -p '{"stringData":{"password":"other"}}'
+        reply: The Secret already had
+      - run:
+        - |-
+          kubectl patch secret db -p '{"stringData":{"password":"other"}}'
+        - kubectl exec web-7fc464ccb8-pcxtx -c web -- sh -c 'kill 1'
+        - |-
+          kubectl patch secret db -p '{"stringData":{"password":"n3w-pass"}}'
+        reply: The Secret holds
   steps:
   - name: Mount
     text: A Secret gives the Pod a password, as a file and as an environment variable.

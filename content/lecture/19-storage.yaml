@@ -64,23 +64,64 @@ scene:
     lesson: storage
     task:
       text: >-
-        The figure has gone back to before the deletion. Delete the Pod and the claim again, but this time keep the
-        data.
+        The volume holds the shop's orders. Delete the Pod and the claim, but keep that data.
       from: "1/6"
       hint: >-
         Turn on the volume's **Retain** switch before you delete anything. A claim isn't removed while a Pod uses it, so
         delete the Pod next.
+      checks:
+      - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Retain}, status: {phase: Released}}
+      failed:
+      - when: {history: {event: Deleted, kind: PersistentVolume}}
+        text: >-
+          The orders are gone. The volume's reclaim policy was `Delete`, so the volume and its disk were deleted with
+          the claim, and there is no undo.
+      hints:
+      - when:
+          all:
+          - expect: {kind: PersistentVolumeClaim, metadata: {deletionTimestamp: {$not: null}}}
+          - expect: {kind: Pod, metadata: {name: db, deletionTimestamp: null}}
+          - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Delete}}
+        text: >-
+          The claim is Terminating, and only the Pod that uses it is holding that up. The reclaim policy is `Delete`, so
+          change it before you delete the Pod.
+      - when:
+          all:
+          - expect: {kind: PersistentVolumeClaim, metadata: {deletionTimestamp: {$not: null}}}
+          - expect: {kind: Pod, metadata: {name: db, deletionTimestamp: null}}
+        text: >-
+          The claim stays Terminating for as long as the Pod uses it. The volume is set to `Retain`, so the Pod can go.
+      - when:
+          all:
+          - {expect: {kind: Pod, metadata: {name: db, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+          - expect: {kind: PersistentVolumeClaim, metadata: {deletionTimestamp: null}}
+          - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Delete}}
+        text: >-
+          Deleting the Pod didn't harm the data. Deleting the claim would, because the volume's reclaim policy is
+          `Delete`.
       success: >-
         The claim is gone, and the volume is `Released`, with the orders still on its disk. No other claim gets this
         volume until an administrator makes it available again.
-      checks:
-      - expect: {kind: PersistentVolume, spec: {persistentVolumeReclaimPolicy: Retain}, status: {phase: Released}}
       solution:
       - >-
         kubectl patch pv pvc-0f359d33-45a9-402a-bed5-1e0fbbe6482f
         -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - kubectl delete pod db
       - kubectl delete persistentvolumeclaim data
+      wrong:
+      - run:
+        - kubectl delete pod db
+        - kubectl delete persistentvolumeclaim data
+        reply: The orders are gone
+      - run: kubectl delete persistentvolumeclaim data
+        reply: The claim is Terminating
+      - run:
+        - |-
+          kubectl patch pv pvc-0f359d33-45a9-402a-bed5-1e0fbbe6482f -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+        - kubectl delete persistentvolumeclaim data
+        reply: The claim stays Terminating
+      - run: kubectl delete pod db
+        reply: Deleting the Pod didn't harm
   steps:
   - name: Claim
     text: The Pod uses a claim, and the claim gets a volume for its files.

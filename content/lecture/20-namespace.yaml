@@ -249,15 +249,45 @@ scene:
       from: "4/1"
       hint: >-
         The Deployment already asks for three. Change the namespace's **Pod quota**.
-      success: >-
-        The quota now allows three Pods, and you don't have to scale again. Kubernetes keeps trying to create the
-        missing Pod, with longer and longer pauses, and its next attempt gets through.
       checks:
-      - expect: {kind: ResourceQuota, metadata: {name: team, namespace: dev}, status: {hard: {pods: "3"}}}
-      - expect: {kind: Deployment, metadata: {name: web, namespace: dev}, spec: {replicas: 3}}
+      - {expect: {kind: ResourceQuota, metadata: {name: team, namespace: dev}, status: {hard: {pods: "3"}}}, hold: 2s}
+      - expect: {kind: Deployment, metadata: {name: web, namespace: dev, deletionTimestamp: null}, spec: {replicas: 3}}
+      failed:
+      - when: {expect: {kind: Namespace, metadata: {name: dev, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          Deleting a namespace deletes everything in it. The quota goes, and so do `web` and its Pods.
+      - when: {expect: {kind: Deployment, metadata: {name: web, namespace: dev, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted the Deployment, so nothing asks for any Pods in `dev` now. It was the quota that stood in the way.
+      hints:
+      - when: {expect: {kind: ResourceQuota, metadata: {name: team, namespace: dev}, status: {hard: {pods: {$atLeast: 4}}}}}
+        text: >-
+          The quota now allows more than three Pods, which is more than `dev` should get.
+      - when: {expect: {kind: ResourceQuota, metadata: {name: team, namespace: dev}, status: {hard: {pods: {$atMost: 1}}}}}
+        text: >-
+          A lower quota doesn't stop running Pods, but it rejects every new one. `web` needs a quota of three.
+      - when:
+          all:
+          - expect: {kind: ResourceQuota, metadata: {name: team, namespace: dev}, status: {hard: {pods: "2"}}}
+          - ran: kubectl delete pod
+        text: >-
+          Deleting a Pod only makes way for its own replacement. The quota still allows two Pods in all.
+      success: >-
+        The quota now allows three Pods, and you don't have to scale again. A ReplicaSet keeps trying to create a
+        missing Pod, with longer and longer pauses, until an attempt gets through.
       solution:
       - >-
         kubectl patch resourcequota team -p '{"spec":{"hard":{"pods":"3"}}}' -n dev
+      wrong:
+      - run: |-
+          kubectl patch resourcequota team -p '{"spec":{"hard":{"pods":"1"}}}' -n dev
+        reply: A lower quota
+      - run: kubectl delete pod web-7bbc4fcb5-krghk -n dev
+        reply: Deleting a Pod
+      - run: kubectl delete deployment web -n dev
+        reply: You deleted the Deployment
+      - run: kubectl delete namespace dev
+        reply: Deleting a namespace
   steps:
   - name: Same name
     text: The namespaces dev and prod can each have a Deployment named web.

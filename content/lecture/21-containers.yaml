@@ -44,7 +44,7 @@ scene:
     lesson: self-heal
     task:
       text: |
-        The figure has gone back in time, so `web-a` has `cart.txt` again. Get rid of that file, but keep the Pod.
+        The container in `web-a` has written `cart.txt`. Get rid of that file, but keep the Pod.
 
         Look for it before and after:
 
@@ -54,13 +54,21 @@ scene:
       from: "3/1"
       hint: >-
         A new container has only the image's files. Look for the handle that gives you one.
+      checks:
+      - expect: {kind: Pod, metadata: {name: web-a, $original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
+      failed:
+      - when: {expect: {kind: Pod, metadata: {name: web-a, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted the whole Pod. The file goes with it, but so does the shop, and nothing replaces a Pod that was
+          created by hand. A new container in the same Pod would have been enough.
       success: >-
         The kubelet started a new container from `web:v1`, which has no `cart.txt`. The Pod kept its name and its IP
         address.
-      checks:
-      - expect: {kind: Pod, metadata: {name: web-a, $original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
       solution:
       - kubectl exec web-a -c web -- sh -c 'kill 1'
+      wrong:
+      - run: kubectl delete pod web-a
+        reply: You deleted the whole Pod
   steps:
   - name: Image
     text: A container runs an image, which packages an application with its files.

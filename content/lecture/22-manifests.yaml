@@ -96,17 +96,47 @@ scene:
     lesson: first-manifest
     task:
       text: >-
-        The rush is over. Bring `web` down to two Pods, and make it stay there.
-      from: "3/4"
+        You scaled `web` to four Pods by hand, but its file says `replicas: 3`. The rush is over, so make the cluster
+        match the file again.
+      from: "4/1"
       hint: >-
-        If you delete a Pod, the spec still asks for three, so you get a new one. Change **Replicas** instead.
-      success: >-
-        You changed the spec, and Kubernetes removed a Pod to match it. The file still says 3, so in real life you would
-        update that too.
+        If you delete a Pod, the spec still asks for four, so you get a new one. Change **Replicas** instead.
       checks:
-      - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 2}, status: {replicas: 2, readyReplicas: 2}}
+      - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3, template: {spec: {containers: [{image: "web:v1", readinessProbe: {initialDelaySeconds: 2}}]}}}}
+      - expect: {kind: Deployment, metadata: {name: web}, status: {replicas: 3, updatedReplicas: 3, readyReplicas: 3}}
+      hints:
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {paused: true}}}
+        text: >-
+          Pausing holds back changes to the Pod template, but it undoes nothing. Resume the rollout.
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {template: {$not: {spec: {containers: [{image: "web:v1", readinessProbe: {initialDelaySeconds: 2}}]}}}}}}
+        text: >-
+          Now the Pod template differs from the file too. Roll back to the revision that the file created.
+      - when: {expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: {$not: {$anyOf: [3, 4]}}}}}
+        text: >-
+          The spec now asks for another number, but not for the three replicas in the file.
+      - when:
+          all:
+          - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 4}}
+          - ran: kubectl delete pod
+        text: >-
+          The spec still asks for four replicas, so Kubernetes replaces any Pod that you delete.
+      success: >-
+        The spec matches the file again, so the next `kubectl apply` will surprise no one. To keep a fourth Pod for
+        good, you would change the number in the file, and apply that.
       solution:
-      - kubectl scale deployment/web --replicas=2
+      - kubectl scale deployment/web --replicas=3
+      wrong:
+      - run: kubectl delete pod web-54859b7fd9-27vfm
+        reply: The spec still asks
+      - run: kubectl scale deployment/web --replicas=5
+        reply: The spec now asks
+      - run:
+        - |-
+          kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","readinessProbe":null}]}}}}'
+        - kubectl scale deployment/web --replicas=3
+        reply: Now the Pod template
+      - run: kubectl rollout pause deployment/web
+        reply: Pausing holds back
   steps:
   - name: Apply
     text: A manifest describes an object, and kubectl apply creates it.

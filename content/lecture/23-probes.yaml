@@ -167,19 +167,49 @@ scene:
       restarts all your web servers.
     lesson: probes
     task:
-      text: >-
-        This is the kubelet's view of the overloaded `web-a`. Readiness fails but liveness passes, so the kubelet won't
-        step in. Make the Pod ready again.
-      from: "2/2"
+      text: |
+        `web-a` is overloaded again, and won't recover by itself. Get the kubelet to give this Pod a new container.
+        **Restart** doesn't work on this application, but you have its two test URLs:
+
+        ```sh
+        kubectl exec web-a -- curl -s localhost/overload
+        ```
+
+        ```sh
+        kubectl exec web-a -- curl -s localhost/freeze
+        ```
+      from: "3/1"
       hint: >-
-        Do what a failed liveness probe would do. **Crash** kills the container.
-      success: >-
-        The kubelet started a new container, which passed its readiness probe, so the Service sends requests to `web-a`
-        again. The readiness probe alone would never have restarted it.
+        Only one kind of probe leads to a restart. Which of the two faults makes that probe fail?
       checks:
-      - expect: {kind: Pod, metadata: {name: web-a}, status: {containerStatuses: [{ready: true}]}}
+      - expect: {kind: Pod, metadata: {name: web-a, deletionTimestamp: null}, status: {containerStatuses: [{ready: true, restartCount: {$atLeast: 1}}]}}
+      failed:
+      - when: {expect: {kind: Pod, metadata: {name: web-a, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted the Pod. It has no controller, so nothing replaces it, and `web-b` is left to serve every request.
+          A probe would have replaced only the container.
+      hints:
+      - when:
+          all:
+          - ran: kubectl exec web-a -- curl -s localhost/freeze
+          - expect: {kind: Pod, metadata: {name: web-a}, status: {containerStatuses: [{restartCount: 0}]}}
+        text: >-
+          The process is frozen. The kubelet waits for three failed liveness probes in a row before it kills the
+          container.
+      - when: {ran: kubectl exec web-a -- curl -s localhost/overload}
+        text: >-
+          An overload fails only the readiness probe, which keeps requests away from the Pod. However often that probe
+          fails, the kubelet restarts nothing.
+      success: >-
+        The liveness probe failed three times, so the kubelet killed the container and started a new one. That one
+        passes its readiness probe, so the Service sends requests to `web-a` again.
       solution:
-      - {fail: {pod: default/web-a}}
+      - kubectl exec web-a -- curl -s localhost/freeze
+      wrong:
+      - run: kubectl exec web-a -- curl -s localhost/overload
+        reply: An overload fails only
+      - run: kubectl delete pod web-a
+        reply: You deleted the Pod
   steps:
   - name: Probe
     text: The kubelet checks each Pod with a readiness probe, and both get requests.

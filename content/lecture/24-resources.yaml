@@ -114,13 +114,34 @@ scene:
       from: "2/1"
       hint: >-
         Delete the Pending Pod, and the Deployment replaces it. Compare the new Pod's request with the CPU that is free.
-      success: >-
-        The fresh Pod is Pending too, because it requests the same 0.5 CPU and only 0.4 is free. It doesn't matter that
-        the node is nearly idle. A real fix takes smaller requests, fewer replicas or another node.
       checks:
-      - expect: {kind: Pod, metadata: {labels: {app: web}, $original: false}, status: {conditions: [{reason: Unschedulable}]}}
+      - expect: {kind: Node, spec: {unschedulable: false}}
+      - expect: {kind: Pod, metadata: {labels: {app: web}, $original: false}, status: {conditions: [{message: {$matches: Insufficient cpu}}]}}
+      hints:
+      - when: {expect: {kind: Node, spec: {unschedulable: true}}}
+        text: >-
+          A cordoned node accepts no new Pod, whatever it requests, so that wouldn't be a fair test. Uncordon the node.
+      - when:
+          all:
+          - ran: kubectl delete pod
+          - expect: {kind: Pod, metadata: {name: web-7f4464998c-xgbql, deletionTimestamp: null}, spec: {nodeName: null}}
+        text: >-
+          You deleted a running Pod, and the one that your colleague means is still Pending.
+      success:
+      - when: {expect: {kind: Pod, metadata: {name: web-7f4464998c-xgbql}, spec: {nodeName: {$not: null}}}}
+        text: >-
+          You deleted a running Pod, and the Pending one got its share of the CPU, so that Pod was never stuck. Now a
+          fresh Pod is Pending instead, because the node still fits only three.
+      - text: >-
+          The fresh Pod is Pending too, because it requests the same 0.5 CPU and only 0.4 is free. It doesn't matter
+          that the node is nearly idle. A real fix takes smaller requests, fewer replicas or another node.
       solution:
       - kubectl delete pod web-7f4464998c-xgbql
+      wrong:
+      - run:
+        - kubectl cordon node-1
+        - kubectl delete pod web-7f4464998c-xgbql
+        reply: A cordoned node
   steps:
   - name: Request
     text: Each Pod's requests reserve a part of the node.

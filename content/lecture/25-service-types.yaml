@@ -129,17 +129,59 @@ scene:
     lesson: dns
     task:
       text: >-
-        The client in `test` can't find an address for `web`. Change its URL so that the request reaches the shop.
+        The client in `test` can't find an address for `web`. Change its URL so that the request reaches the shop by
+        name.
       from: "4/1"
       hint: >-
         Use the pencil handle beside the URL, and add a dot and the Service's namespace to the name.
+      checks:
+      - any:
+        - {ran: "curl http://web.default", succeeded: true}
+        - {ran: "curl web.default", succeeded: true}
+      hints:
+      - when:
+          any:
+          - ran: "curl http://web.default"
+          - ran: "curl web.default"
+        text: >-
+          `web.default` is the right start, but the request needs the Service's port too, which is 80, and plain
+          `http://`. The full name is `web.default.svc.cluster.local`.
+      - when:
+          any:
+          - ran: "curl http://10."
+          - ran: "curl 10."
+          - ran: "curl http://172."
+          - ran: "curl 172."
+          - ran: "curl http://198."
+          - ran: "curl 198."
+        text: >-
+          An IP address needs no DNS lookup, but it can change when the Service is created again, or in another cluster.
+          Find the name that works from `test`.
+      - when:
+          any:
+          - ran: "curl http://web.test"
+          - ran: "curl web.test"
+        text: >-
+          `web.test` means a Service named `web` in the client's own namespace, and there is none. Which namespace is
+          the shop in?
+      - when: {ran: kubectl exec client}
+        text: >-
+          None of your requests has reached the shop by name yet. From another namespace, the name has to say where the
+          Service is.
       success: >-
         The request reached `web-a` from another namespace. The name `web.default` works from any Pod in this cluster,
         and unlike an IP address, it would be the same in the next cluster too.
-      checks:
-      - {ran: kubectl exec client -n test, succeeded: true}
       solution:
       - kubectl exec client -n test -- curl http://web.default
+      wrong:
+      - run: kubectl exec client -n test -- curl http://10.96.0.80
+        reply: An IP address
+      - run: kubectl exec client -n test -- curl http://web.test
+        reply: "`web.test` means"
+      - run: kubectl exec client -n test -- curl http://localhost
+        reply: None of your requests
+      - run: kubectl exec client -n test -- curl http://web.default.svc.local
+        reply: "`web.default` is the right start"
   steps:
   - name: ClusterIP
     text: A ClusterIP Service has a name and an IP address that work only inside the cluster.

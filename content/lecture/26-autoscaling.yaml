@@ -150,15 +150,54 @@ scene:
       hint: >-
         The HPA needs both a reason and permission. Raise `maxReplicas`, drag the load slider to 8, and allow half a
         minute for new measurements.
-      success: >-
-        More clients pushed the usage over the target, so the HPA added Pods. It never exceeds `maxReplicas`, which is
-        why you had to raise that too.
       checks:
       - expect: {kind: HorizontalPodAutoscaler, spec: {minReplicas: 1}}
       - expect: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: {$atLeast: 7}}}
+      failed:
+      - when: {expect: {kind: HorizontalPodAutoscaler, spec: {minReplicas: {$atLeast: 7}}}}
+        text: >-
+          That `minReplicas` forces seven Pods or more, even on a night without customers. The task was to give the HPA
+          a reason to add them.
+      hints:
+      - when: {expect: {kind: HorizontalPodAutoscaler, spec: {minReplicas: {$atLeast: 2}}}}
+        text: >-
+          A higher `minReplicas` keeps Pods running whether or not they're needed. Set it back to 1, and let the load
+          decide.
+      - when:
+          all:
+          - expect: {kind: HorizontalPodAutoscaler, spec: {maxReplicas: {$atMost: 6}}}
+          - expect: {kind: Deployment, metadata: {name: load}, spec: {replicas: {$atLeast: 7}}}
+        text: >-
+          There are more clients now, but the HPA never exceeds `maxReplicas`, which is below seven.
+      - when:
+          all:
+          - expect: {kind: HorizontalPodAutoscaler, spec: {maxReplicas: {$atLeast: 7}}}
+          - expect: {kind: Deployment, metadata: {name: load}, spec: {replicas: {$atMost: 6}}}
+        text: >-
+          The HPA may run seven Pods now, but this load doesn't need that many.
+      - when:
+          all:
+          - expect: {kind: HorizontalPodAutoscaler, spec: {maxReplicas: {$atLeast: 7}}}
+          - expect: {kind: Deployment, metadata: {name: load}, spec: {replicas: 7}}
+          - expect: {kind: Deployment, metadata: {name: web}, spec: {replicas: 6}}
+        text: >-
+          Seven clients keep six Pods only a little above the target, and the HPA ignores a difference of up to 10%. Add
+          another client.
+      success: >-
+        More clients pushed the usage over the target, so the HPA added Pods. It never exceeds `maxReplicas`, which is
+        why you had to raise that too.
       solution:
       - kubectl scale deployment load --replicas=8
       - kubectl patch hpa web -p '{"spec":{"maxReplicas":7}}'
+      wrong:
+      - run: |-
+          kubectl patch hpa web -p '{"spec":{"minReplicas":2}}'
+        reply: A higher `minReplicas`
+      - run: kubectl scale deployment load --replicas=8
+        reply: There are more clients
+      - run: |-
+          kubectl patch hpa web -p '{"spec":{"maxReplicas":7}}'
+        reply: The HPA may run seven
   steps:
   - name: Target
     text: The HPA aims to keep the Pods at 50% of their CPU request.

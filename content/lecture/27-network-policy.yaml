@@ -149,18 +149,60 @@ scene:
       from: "3/3"
       hint: >-
         Connections to `db` are in its column. Use the handle in the `web` row, and then the one in the `api` row.
-      success: >-
-        The rules for `db` now list `web` instead of `api`. You needed no rule against `api`, because a selected Pod
-        accepts only what is listed.
       checks:
       - connections:
           to: {namespace: default, labels: {app: db}}
           allowed: [{namespace: default, labels: {app: web}, ports: [5432]}]
           denied: [{namespace: default, labels: {app: api}}]
+      failed:
+      - when: {expect: {kind: NetworkPolicy, metadata: {name: deny-all, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted `deny-all`, the only policy that selected `web` and `api`. Both now accept connections from
+          anywhere.
+      - when: {expect: {kind: NetworkPolicy, metadata: {name: db-in, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted `db-in`, the policy in which to list the clients of `db`. A rule in `deny-all` is no substitute,
+          because it applies to every Pod.
+      hints:
+      - when: {expect: {kind: NetworkPolicy, metadata: {name: deny-all}, spec: {ingress: {$atLeast: 1}}}}
+        text: >-
+          You added a rule to `deny-all`. That policy selects every Pod in the namespace, so the rule opens all of them
+          to that client. Remove it, and use the column of `db`.
+      - when: {connections: {to: {namespace: default, labels: {app: db}}, allowed: [{namespace: default, labels: {app: web}}, {namespace: default, labels: {app: api}}]}}
+        text: >-
+          `web` can connect to `db` now, but so can `api`. Allowing one client doesn't deny another that is still
+          listed.
+      - when: {connections: {to: {namespace: default, labels: {app: db}}, denied: [{namespace: default, labels: {app: web}}, {namespace: default, labels: {app: api}}]}}
+        text: >-
+          `api` is locked out, but so is `web`, because no rule for `db` lists it.
+      success:
+      - when: {expect: {kind: NetworkPolicy, metadata: {name: deny-all}, spec: {ingress: {$atLeast: 1}}}}
+        text: >-
+          `db` accepts `web` and not `api`, but you also added a rule to `deny-all`. That policy selects every Pod in
+          the namespace, so you've allowed more than the task asked for.
+      - text: >-
+          The rules for `db` now list `web` instead of `api`. You needed no rule against `api`, because a selected Pod
+          accepts only what is listed.
       solution:
       - |-
         kubectl patch networkpolicy db-in --type=json -p '[{"op":"add","path":"/spec/ingress/0/from/-","value":{"podSelector":{"matchLabels":{"app":"web"}}}}]'
       - kubectl patch networkpolicy db-in --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"}]'
+      wrong:
+      - run: |-
+          kubectl patch networkpolicy db-in --type=json -p '[{"op":"add","path":"/spec/ingress/0/from/-","value":{"podSelector":{"matchLabels":{"app":"web"}}}}]'
+        reply: "`web` can connect"
+      - run: |-
+          kubectl patch networkpolicy db-in --type=json -p '[{"op":"remove","path":"/spec/ingress/0"}]'
+        reply: "`api` is locked out"
+      - run: |-
+          kubectl patch networkpolicy deny-all --type=json -p '[{"op":"add","path":"/spec/ingress","value":[{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}]}]}]'
+        reply: You added a rule
+      - run:
+        - |-
+          kubectl patch networkpolicy deny-all --type=json -p '[{"op":"add","path":"/spec/ingress","value":[{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}]}]}]'
+        - |-
+          kubectl patch networkpolicy db-in --type=json -p '[{"op":"remove","path":"/spec/ingress/0"}]'
+        reply: "`db` accepts `web`"
   steps:
   - name: Open
     text: By default, every Pod can connect to every other Pod.

@@ -105,21 +105,43 @@ scene:
       something is not to grant it.
     lesson: rbac
     task:
-      text: >-
+      text: |
         This week, ann is on call. Let her read the Pods in `prod`, but not delete them. That namespace already has a
-        `pod-reader` Role of its own.
+        `pod-reader` Role of its own. Use the figure's handles, or this command, which a colleague suggests:
+
+        ```sh
+        kubectl create rolebinding ann-on-call --clusterrole=edit --user=ann -n prod
+        ```
       hint: >-
         A Role does nothing for her without a binding. Use the handle where her row meets the `prod` column.
-      success: >-
-        A second RoleBinding, in `prod`, grants ann that namespace's Role. When her week is over, you can delete that
-        binding, and she keeps her access to `dev`.
       checks:
       - access:
           user: ann
           can: [{verbs: [get, list], resources: [pods], namespace: prod}]
           cannot: [{verbs: [delete], resources: [pods], namespace: prod}]
+      - access: {user: ann, can: [{verbs: [get, list], resources: [pods], namespace: dev}]}
+      failed:
+      - when: {expect: {kind: ClusterRoleBinding, metadata: {name: olga-admin, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted olga's binding, so the administrator has lost all her permissions. ann gained none, because each
+          binding only adds to what its own subjects may do.
+      - when: {expect: {kind: RoleBinding, metadata: {name: ann-reads, namespace: dev, deletionTimestamp: null}}, atLeast: 0, atMost: 0}
+        text: >-
+          You deleted ann's binding in `dev`, which she still needs. A binding doesn't have to move: she can have one in
+          each namespace.
+      hints:
+      - when: {access: {user: ann, can: [{verbs: [delete], resources: [pods], namespace: prod}]}}
+        text: >-
+          The built-in ClusterRole `edit` lets ann read the Pods in `prod`, but also delete them. No other binding can
+          take that away, so delete this one, or reset the task.
+      success: >-
+        A second RoleBinding, in `prod`, grants ann that namespace's Role. When her week is over, you can delete that
+        binding, and she keeps her access to `dev`.
       solution:
       - kubectl create rolebinding ann-reads --role=pod-reader --user=ann -n prod
+      wrong:
+      - run: kubectl create rolebinding ann-on-call --clusterrole=edit --user=ann -n prod
+        reply: The built-in ClusterRole
   steps:
   - name: No access
     text: Without a binding, ann can't list Pods.
