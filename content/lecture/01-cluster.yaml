@@ -55,8 +55,8 @@ scene:
       Follow one command through the five components that turn it into a running container.
     intro: >-
       It's convenient to say that "Kubernetes" starts a Pod or replaces one, but no single program does that. Several
-      **components** each do one small part. This chapter follows a command through them in slow motion, and the
-      remaining chapters open them up.
+      **components** each do one small part. This chapter follows a command through them in slow motion, and each
+      of them has a chapter of its own.
     lesson: cluster
     task:
       text: >-
@@ -90,8 +90,11 @@ scene:
       wrong:
       - run: kubectl delete pod db
         reply: You deleted a Pod
-      - run: kubectl delete pod api
-        reply: You deleted a Pod
+      - run:
+        - kubectl cordon node-1
+        - kubectl cordon node-2
+        - kubectl delete pod web-7887448d46-4n2zv
+        reply: A controller created the replacement
   steps:
   - name: Overview
     text: Nodes run the shop's Pods, and the control plane can keep them running.

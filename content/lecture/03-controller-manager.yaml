@@ -93,7 +93,8 @@ scene:
           - component: {name: kube-controller-manager, is: stopped}
           - expect: {kind: ReplicaSet, metadata: {name: web}, spec: {replicas: {$not: 3}}}
         text: >-
-          You changed the number, but not to five. The controller manager is also still needed to act on it.
+          You changed the number, but not to five. No controller acts on it either, because the controller manager is
+          stopped.
       success: >-
         The controller didn't need to know what happened while it was stopped. It counted the Pods, compared that with
         the desired number, and made up the difference.

@@ -51,8 +51,8 @@ scene:
       server stores it, and some component keeps working to make it true. When a cluster surprises you, ask which
       object says what should happen, which component should act on it, and what its status reports.
 
-      After one last task, the lessons let you type the commands yourself, and the playground gives you a whole
-      cluster to break.
+      This is the guide's last chapter. The lessons go on from here, and the playground gives you a whole cluster to
+      break.
     lesson: cloud-controller-manager
     task:
       text: >-

@@ -241,7 +241,7 @@ scene:
       renaming every object for the copy invites mistakes.
     outro: >-
       A namespace isn't a firewall. By default, a Pod in `dev` can still connect to the database in `prod`. The chapter
-      on NetworkPolicies shows how to prevent that.
+      on [network policies](../network-policy/) shows how to prevent that.
     lesson: namespace
     task:
       text: >-
@@ -412,7 +412,7 @@ scene:
       passage: >-
         Finally, you add one [Ingress controller](pod/ingress-nginx/* | 'rules:'), the proxy that lets customers in. It
         sends `shop.example` to [`prod`](namespace/prod 'prod'), and `dev.shop.example` to the copy. This picture holds
-        the whole guide so far: Pods, the Services between them, their configuration and their storage.
+        the whole shop: Pods, the Services between them, their configuration and their storage.
       show: [all]
       manifest: {file: hosts.yaml, lines: "2, 5, 9"}
       timeline:

@@ -121,8 +121,8 @@ scene:
   chapter:
     summary: A Service's type decides who can reach it, and DNS lets Pods find it by name.
     intro: >-
-      So far, all the shop's visitors have been other Pods in the same cluster. Paying customers are on the internet. To
-      let them in, it helps to follow a request along its way.
+      By default, only clients inside the cluster can reach a Service. Paying customers are on the internet. To let them
+      in, it helps to follow a request along its way.
     outro: >-
       The three types build on each other. This Service is now a LoadBalancer, but it still has its node port, and Pods
       still use its cluster IP.
@@ -144,8 +144,8 @@ scene:
           - ran: "curl http://web.default"
           - ran: "curl web.default"
         text: >-
-          `web.default` is the right start, but the request needs the Service's port too, which is 80, and plain
-          `http://`. The full name is `web.default.svc.cluster.local`.
+          `web.default` is the right start, but no such request has succeeded yet. The Service takes plain HTTP on port
+          80, and its full name is `web.default.svc.cluster.local`.
       - when:
           any:
           - ran: "curl http://10."
