@@ -132,7 +132,7 @@ test("on a phone, the reset button is in view while the task's end isn't", async
 test("turning a phone keeps the task in view", async (t) => {
   const page = await newPage(t, { viewport: PHONE });
   await page.route("**/embed/orrery.js", (route) => route.abort());
-  await page.goto(`${await baseUrl()}guide/storage/`);
+  await page.goto(`${await baseUrl()}guide/statefulset/`);
   // The scroll event comes with the next frame. After the click, it would select the passage at the reading line.
   await page.locator(".exercise .eyebrow").scrollIntoViewIfNeeded();
   await page.evaluate(() => new Promise(requestAnimationFrame));
