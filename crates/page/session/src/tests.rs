@@ -24,6 +24,7 @@ mod questions;
 mod replay;
 mod saving;
 mod stories;
+mod story_links;
 mod subject;
 mod time_travel;
 mod true_pictures;
