@@ -60,7 +60,7 @@ fn Figure() -> Html {
 
     bare::use_article_commands(&bus);
     let container = bare::use_container();
-    let is_bare = query::param("bare").is_some();
+    let is_bare = query::is_bare();
     let fragment = location::hash();
     let is_known =
         SceneAddress::parse(&fragment).is_some() || SceneAddress::parse_own(&fragment).is_some();

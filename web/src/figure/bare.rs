@@ -61,7 +61,7 @@ pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
                 { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus, pane)) }
             } else {
                 <Canvas {view} {board} {emphasis} {pane} is_scene={areas.is_stacked()} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
-                    stop={None::<Stop>} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
+                    stop={None::<Stop>} is_bare_story={page.is_story()} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
             }
             { card::card_area(page, bus, Some(figure)) }
             { toasts(page, bus) }

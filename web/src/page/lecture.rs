@@ -371,6 +371,11 @@ impl Page {
 
     /// Returns the current stage, unless it no longer describes the displayed cluster.
     pub fn prepared_stage(&self) -> Option<&StageOutline> {
+        // A story opens the next stage only after the goal of this one, which can take a while.
+        if self.is_story() {
+            return self.open_stage();
+        }
+
         let is_changed =
             self.activity.scene()?.status.is_improvised || self.run.time.look().is_some();
         let lecture = self.lecture().filter(|lecture| !is_changed || lecture.request.is_some())?;

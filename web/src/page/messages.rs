@@ -39,6 +39,8 @@ impl Page {
             Message::OpenResources => self.open_resources(),
             // An example's button has already set the subject.
             Message::Subject(_) if self.is_adding_example() => {}
+            // A story's text is about its stage's diagram, whatever the reader does.
+            Message::Subject(_) if self.is_story() => {}
             Message::Subject(subject) => self.run.diagram_area.subject = subject,
             Message::Resources(table) => self.run.diagram_area.table = Rc::new(*table),
             Message::Manifest(manifest) => self.run.manifest = Some(manifest.into()),

@@ -105,10 +105,11 @@ impl Page {
         self.present.lecture.stage_at(scene.address)
     }
 
-    /// Returns the command whose output the stage shows, until the user runs one.
+    /// Returns the command whose output the stage shows, until the user runs one. In a story, the
+    /// user's commands are the stage's too.
     pub fn stage_command(&self) -> Option<&Entry> {
         let latest = self.terminal.tab().entries.iter().rfind(|entry| !entry.echo)?;
-        let is_scenes = Some(latest.id) == self.run.scene.last_command;
+        let is_scenes = Some(latest.id) == self.run.scene.last_command || self.is_story();
         let shows_output = self.open_stage()?.card == Some(StageCard::Output);
         // The replay that leads to the stage runs other commands.
         let has_begun = self.run.scene.transition.is_none();
@@ -119,7 +120,8 @@ impl Page {
         let stage = self.emphasized_stage()?.clone();
         let output = self.stage_command().map(Entry::text).unwrap_or_default();
         // A still stage would otherwise be drawn twice.
-        let is_finished = self.activity.scene()?.status.is_finished || stage.start == stage.end;
+        let is_still = stage.start == stage.end && !stage.is_in_story;
+        let is_finished = self.activity.scene()?.status.is_finished || is_still;
         Some(Emphasis { stage, output, is_finished })
     }
 
@@ -184,7 +186,8 @@ impl Page {
 #[cfg(test)]
 mod tests {
     use protocol::{
-        FIRST_OWN_SCENE, SceneMessage, SceneOutline, SceneStatus, StepOutline, TerminalMessage,
+        FIRST_OWN_SCENE, Message, SceneMessage, SceneOutline, SceneStatus, StepOutline,
+        TerminalMessage,
     };
 
     use super::*;
@@ -268,8 +271,9 @@ mod tests {
     }
 
     /// Opens one of the user's scenes, whose only stage shows this output.
-    fn page_with_output(text: &str) -> Page {
-        let stages = vec![StageOutline { card: Some(StageCard::Output), ..Default::default() }];
+    fn page_with_output(text: &str, is_in_story: bool) -> Page {
+        let card = Some(StageCard::Output);
+        let stages = vec![StageOutline { card, is_in_story, ..Default::default() }; 2];
         let steps = vec![StepOutline { stages, ..StepOutline::default() }];
         let scenes = vec![SceneOutline { steps, ..Default::default() }; FIRST_OWN_SCENE + 1];
 
@@ -292,7 +296,7 @@ mod tests {
 
     #[test]
     fn a_stage_shows_its_output_until_the_user_runs_a_command() {
-        let mut page = page_with_output("web\n");
+        let mut page = page_with_output("web\n", false);
         assert_eq!(page.stage_command().map(Entry::text).as_deref(), Some("web\n"));
 
         page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl get nodes".into() });
@@ -317,6 +321,26 @@ mod tests {
         assert_eq!(page.layout.tab, Tab::Files);
         go(&mut page, Move::Next);
         assert!(!page.present.shows_editor);
+    }
+
+    #[test]
+    fn a_story_keeps_its_card_and_its_subject_while_the_reader_acts() {
+        let mut page = page_with_output("web\n", true);
+        page.apply_terminal(TerminalAction::Run { id: 1, line: "kubectl delete pod web".into() });
+        page.receive(Message::Subject(Subject::object(Some("pod/default/web".into()))));
+
+        assert_eq!(page.stage_command().map(|entry| entry.id), Some(1));
+        assert_eq!(page.run.diagram_area.subject, Subject::default());
+    }
+
+    #[test]
+    fn a_story_keeps_its_sentence_while_next_does_the_goal() {
+        let mut page = page_with_output("", true);
+        let stages = &mut Rc::make_mut(&mut page.present.lecture.scenes)[FIRST_OWN_SCENE].steps[0];
+        stages.stages[1].start = 20;
+
+        assert!(go(&mut page, Move::Next).is_some());
+        assert_eq!(page.prepared_stage().map(|stage| stage.start), Some(0));
     }
 
     #[test]

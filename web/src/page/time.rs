@@ -27,6 +27,8 @@ pub struct TimeState {
     pub at: Micros,
     /// Whether the clock is running, and its speed.
     pub clock: ClockState,
+    /// The time from which the clock has been running faster than real time.
+    ahead_since: Option<Micros>,
     /// The progress of long work in the worker.
     pub progress: Option<Progress>,
     /// Recent events, oldest first.
@@ -64,6 +66,7 @@ impl Default for TimeState {
         TimeState {
             at: 0,
             clock: ClockState { playing: true, speed: Speed::Times(1.0), rate: 0.0 },
+            ahead_since: None,
             progress: None,
             log: Rc::default(),
             track: Rc::default(),
@@ -100,9 +103,23 @@ impl TimeState {
         if let Beside::Future(futures) = &self.beside { Some(futures) } else { None }
     }
 
+    /// Returns how much time has passed since the clock began to run faster than real time.
+    pub fn time_ahead(&self) -> Option<Micros> {
+        Some(self.at.saturating_sub(self.ahead_since?))
+    }
+
+    fn set_clock(&mut self, at: Micros, clock: ClockState) {
+        let is_fast = match clock.speed {
+            Speed::Times(times) => times > 1.0,
+            Speed::Max => true,
+        };
+        self.ahead_since = (clock.playing && is_fast).then(|| self.ahead_since.unwrap_or(at));
+        self.at = at;
+        self.clock = clock;
+    }
+
     pub(super) fn apply_frame(&mut self, frame: Frame) {
-        self.at = frame.at;
-        self.clock = frame.clock;
+        self.set_clock(frame.at, frame.clock);
         self.progress = frame.progress;
         if frame.log.is_empty() {
             return;

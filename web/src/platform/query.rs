@@ -12,6 +12,11 @@ pub fn is_figure() -> bool {
     cfg!(target_arch = "wasm32") && param("embed").is_some()
 }
 
+/// Returns whether the page is a figure without a sentence or controls, which its article supplies.
+pub fn is_bare() -> bool {
+    is_figure() && param("bare").is_some()
+}
+
 /// Returns the value of the parameter `name` in a query string.
 pub fn value<'a>(query: &'a str, name: &str) -> Option<&'a str> {
     let pairs = query.trim_start_matches('?').split('&');

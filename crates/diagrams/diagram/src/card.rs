@@ -32,6 +32,10 @@ impl Card {
     pub fn of_stage(stage: &StageOutline, output: &str) -> Option<Card> {
         let mut card = match stage.card.as_ref().or(stage.earlier_card.as_ref())? {
             StageCard::Manifest { file, lines } => Card::of_manifest(file, lines),
+            // The reader has yet to run a command, or it has yet to print.
+            StageCard::Output if stage.is_in_story && output.trim().is_empty() => {
+                Card::awaiting_output()
+            }
             StageCard::Output => Card::of_output(output)?.focused_on(&stage.named_words()),
         };
 

@@ -80,6 +80,11 @@ fn output_for_card(page: &Page) -> Option<&Entry> {
 /// Returns the user's last command, if they have opened the card, or once one of their commands has
 /// printed more than fits beside it. The following ones use the card too.
 fn improvised_output(page: &Page) -> Option<&Entry> {
+    // A story's own card stays, unless it has none for a command that the user could type.
+    if page.is_story() && (query::is_bare() || page.stage_command().is_some()) {
+        return None;
+    }
+
     let first_id = page.present.first_improvised?;
     let entries = &page.terminal.tab().entries;
     let improvised = &entries[entries.iter().rposition(|entry| entry.id == first_id)?..];

@@ -12,8 +12,6 @@ use yew::prelude::*;
 
 use super::card::{has_hidden_output, inline_output};
 use super::{choices, notices, on_click, on_move, skip_wait};
-use crate::kit::display::minutes;
-use crate::kit::icon::{self, icon};
 use crate::kit::readline::History;
 use crate::page::terminal::entry::Entry;
 use crate::page::terminal::screen::{TerminalActivity, TerminalScreen};
@@ -214,9 +212,8 @@ pub fn status(page: &Page, bus: &Bus) -> Html {
         let now = bus.send.reform(|_| Command::Time(TimeCommand::Now));
         return button("return", t!("web-history-now"), now);
     }
-    if let Some(length) = scene.and_then(|status| status.skipping) {
-        let text = t!("present-skipping", length = minutes(length));
-        return html! { <span class="skipping" role="status">{ icon(icon::FAST_FORWARD) }{ text }</span> };
+    if let Some(indicator) = skip_wait::indicator(page) {
+        return indicator;
     }
 
     if page.run.time.futures().is_some_and(|futures| !futures.is_scripted) {

@@ -87,6 +87,9 @@ pub struct CanvasProps {
     /// instead of shrinking below 100%.
     #[prop_or_default]
     pub is_scene: bool,
+    /// Whether it's the figure of a story's article. Its handles act at once, and it has no links.
+    #[prop_or_default]
+    pub is_bare_story: bool,
     /// The size of the still that the diagram replaces. It's laid out for that size, and then scaled.
     #[prop_or_default]
     pub pane: Option<Size>,
@@ -211,6 +214,9 @@ pub fn Canvas(props: &CanvasProps) -> Html {
     let sentence = if props.view.is_inside() { diagnosis } else { counts.as_str() };
     let is_empty = props.board.is_empty() && props.board.grid.blocks.is_empty();
     let has_stage_card = props.emphasis.as_ref().is_some_and(|it| it.stage.card_space.is_some());
+    let is_story = props.emphasis.as_ref().is_some_and(|it| it.stage.is_in_story);
+    // The knobs stay while a story prepares a stage, so that the layout doesn't change afterward.
+    let is_locked = is_story && props.emphasis.as_ref().is_some_and(|it| !it.is_finished);
     let example =
         if props.waiting.is_none() { props.board.answer.example.as_deref() } else { None };
 
@@ -252,7 +258,7 @@ pub fn Canvas(props: &CanvasProps) -> Html {
             if *as_table {
                 { deferred::panel(|| html! { <Table scene={scene.clone()} board={is_map.then(|| board.clone())} left_out={left_out.clone()} {title} sentence={sentence.to_owned()} selected={props.selected.clone()} {select} /> }) }
             } else {
-                <div class={classes!("canvas", overflows.then_some("larger"), has_more.then_some("has-more"))} ref={&frame} tabindex="0"
+                <div class={classes!("canvas", overflows.then_some("larger"), has_more.then_some("has-more"), is_locked.then_some("locked"))} ref={&frame} tabindex="0"
                     role="application" {onkeydown} {onwheel} {onscroll} {onpointermove}
                     onpointerover={on_demand.onpointerover} onpointerleave={on_demand.onpointerleave}
                     onfocusin={on_demand.onfocusin} onfocusout={on_demand.onfocusout}
@@ -260,13 +266,13 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                     aria-describedby={summary_id}>
                     if let Some(text) = props.waiting {
                         <p class="waiting" role="status">{ text }</p>
-                    } else if is_empty && !has_stage_card {
+                    } else if is_empty && !has_stage_card && !is_story {
                         { empty::card(props.view, example, &bus) }
                     }
                     // Large diagrams skip fade-ins, which would blur together and need a compositor
                     // layer each.
                     <svg class={classes!("drawing", (scene.parts.len() >= BATCH_FROM).then_some("batched"),
-                        drawn.slides.then_some("slides"), playback.class())} style={playback.style()}
+                        (drawn.slides || props.is_bare_story).then_some("slides"), playback.class())} style={playback.style()}
                         aria-hidden="true" width={&w} height={&h} viewBox={&view_box}>
                         <Drawing scene={scene.clone()} selected={props.selected.clone()} {select}
                             run={bus.run.clone()} open={(!props.whole).then(|| bus.act.reform(|()| Action::DiagramArea(DiagramAreaAction::OpenDiagram)))} />
@@ -278,7 +284,8 @@ pub fn Canvas(props: &CanvasProps) -> Html {
                         </svg>
                     }
                     <Animations scene={scene.clone()} {zoom} beat={props.board.beat} pulses={props.board.pulses.clone()} />
-                    { deferred::html_in(deferred::SCENE, || html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} {toggle_system} /> }) }
+                    { deferred::html_in(deferred::SCENE, || html! { <Handles scene={scene.clone()} {zoom} namespace={&props.namespace} has_find={!props.whole} {toggle_system}
+                        is_bare_story={props.is_bare_story} {is_locked} /> }) }
                     if props.spotlight {
                         { deferred::html_in(deferred::SCENE, || html! { <Spotlight scene={scene.clone()} {zoom} selected={props.selected.clone()} /> }) }
                     }

@@ -50,7 +50,7 @@ pub(super) fn read(fields: &Fields<'_>, scene: &SceneOutline, step: &StageOutlin
 
     let has_actions = fields.has("run") || fields.has("timeline");
     let changes_topic = manifest.is_some() || prediction == Some(PredictionRole::Ask);
-    let hides_command = changes_topic && !has_actions && output.is_none();
+    let hides_command = changes_topic && !has_actions && output.is_none() && !step.is_in_story;
 
     let point = fields.typed("point", "a text in single quotes, such as \"'Pending'\"", |value| {
         let parts = parse_parts(value.as_str()?)?;

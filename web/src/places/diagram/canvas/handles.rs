@@ -2,7 +2,8 @@
 //! terminal.
 //!
 //! Hover, focus or a first tap shows the preview. A click, Enter or a second tap runs the command,
-//! and Escape cancels. The diagram itself draws the knobs, so the buttons are transparent.
+//! and Escape cancels. In a story's article, the first tap runs it, because the text has asked for
+//! it. The diagram itself draws the knobs, so the buttons are transparent.
 
 mod button;
 mod drag;
@@ -47,6 +48,10 @@ pub struct HandlesProps {
     pub has_find: bool,
     /// Called to draw the system Pods and Services, or to only count them again.
     pub toggle_system: Callback<()>,
+    /// Whether commands run without a preview, and the diagram's links get no buttons.
+    pub is_bare_story: bool,
+    /// Whether no button works for now.
+    pub is_locked: bool,
 }
 
 /// Renders the buttons, and the preview of one of them.
@@ -60,6 +65,9 @@ pub fn Handles(props: &HandlesProps) -> Html {
     let (w, h) = (props.scene.w * props.zoom, (props.scene.h - TOP).max(0.0) * props.zoom);
 
     let change = use_callback(shown.dispatcher(), |change: Change, shown| shown.dispatch(change));
+    let acts_at_once = |knob: &Knob| {
+        props.is_bare_story && matches!(knob.handle.effect, Effect::Run | Effect::Fault(_))
+    };
     let button = |(id, PlacedKnob { item, knob }): &(AttrValue, PlacedKnob)| {
         if matches!(knob.handle.effect, Effect::Slide { .. }) {
             return html! { <Slider key={id.as_str()} knob={knob.clone()} namespace={&props.namespace} /> };
@@ -68,12 +76,13 @@ pub fn Handles(props: &HandlesProps) -> Html {
         let is_shown = shown.id.as_ref() == Some(id);
         html! {
             <HandleButton key={id.as_str()} {id} item={item.clone()} knob={knob.clone()} {is_shown} change={&change}
-                namespace={&props.namespace} />
+                acts_at_once={acts_at_once(knob)} namespace={&props.namespace} />
         }
     };
 
     let shown_knob = knobs.iter().find(|(id, _)| shown.id.as_ref() == Some(id));
-    let preview = shown_knob.map(|(id, PlacedKnob { knob, .. })| {
+    let previewed = shown_knob.filter(|(_, placed)| !acts_at_once(&placed.knob));
+    let preview = previewed.map(|(id, PlacedKnob { knob, .. })| {
         let is_editing = shown.is_editing;
         let room = visible_columns(&layer, Area { w, h, x: 0.0, y: 0.0 });
         html! {
@@ -83,7 +92,7 @@ pub fn Handles(props: &HandlesProps) -> Html {
     });
 
     // A field must not outlive its object, or no other handle would show its preview.
-    let is_stale = shown.id.is_some() && preview.is_none();
+    let is_stale = shown.id.is_some() && shown_knob.is_none();
     use_effect_with((is_stale, change.clone()), |(is_stale, change)| {
         if *is_stale {
             change.emit(Change::Close);
@@ -106,10 +115,11 @@ pub fn Handles(props: &HandlesProps) -> Html {
         }
     });
 
+    let links = if props.is_bare_story { &[] } else { &props.scene.links[..] };
     html! {
-        <div class="handles" ref={layer} style={format!("width: {}px; height: {}px", px(w), px(h))}>
+        <div class="handles" ref={layer} inert={props.is_locked} style={format!("width: {}px; height: {}px", px(w), px(h))}>
             <div>{ name.unwrap_or_default() }</div>
-            <div>{ for props.scene.links.iter().map(|link| links::link(link, props.zoom, &props.toggle_system, &bus)) }</div>
+            <div>{ for links.iter().map(|link| links::link(link, props.zoom, &props.toggle_system, &bus)) }</div>
             <div>{ for knobs.iter().map(button) }</div>
             <div>{ preview.unwrap_or_default() }</div>
         </div>

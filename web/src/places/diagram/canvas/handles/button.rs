@@ -23,6 +23,8 @@ pub struct HandleButtonProps {
     pub knob: Knob,
     /// Whether the handle's preview is shown.
     pub is_shown: bool,
+    /// Whether it has no preview, so that the first tap runs its command.
+    pub acts_at_once: bool,
     /// Called to show or hide the preview.
     pub change: Callback<Change>,
     /// The terminal's default namespace.
@@ -74,8 +76,9 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
     let onpointerdown = {
         let tap = tap.clone();
         let takes_two_taps = matches!(knob.handle.effect, Effect::Run | Effect::Fault(_));
+        let is_armed = is_shown || props.acts_at_once;
         Callback::from(move |event: PointerEvent| {
-            let next = if is_shown { Tap::Run } else { Tap::Preview };
+            let next = if is_armed { Tap::Run } else { Tap::Preview };
             tap.replace((takes_two_taps && is_touch(&event)).then_some(next));
         })
     };
@@ -124,7 +127,7 @@ pub fn HandleButton(props: &HandleButtonProps) -> Html {
             <button ref={button} type="button" class={classes!("handle", is_shown.then_some("hot"))} style={position(target)}
                 data-of={&props.item}
                 aria-label={knob.handle.label.clone()} aria-disabled={is_disabled.then_some("true")}
-                aria-describedby={is_shown.then_some(PREVIEW_ID)}
+                aria-describedby={(is_shown && !props.acts_at_once).then_some(PREVIEW_ID)}
                 onpointerenter={on_hover(&enter)} onpointerleave={on_hover(&leave)}
                 onfocus={enter.reform(|_| ())} onblur={leave.reform(|_| ())} {onpointerdown} {onclick} {onkeydown}>
                 if is_shown && !is_disabled {
