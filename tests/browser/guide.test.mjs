@@ -23,8 +23,8 @@ async function newPage(t, options) {
 test("without JavaScript, each passage has its still and each choice its explanation", async (t) => {
   const page = await newPage(t, { javaScriptEnabled: false, colorScheme: "dark" });
   await page.goto(`${await baseUrl()}guide`);
-  await page.getByRole("link", { name: "Start reading" }).click();
-  await page.waitForURL("**/guide/containers/");
+  await page.getByRole("link", { name: "Chapter: Labels and selectors" }).click();
+  await page.waitForURL(`**/${CHAPTER}`);
 
   assert.equal(await page.locator(".still-drawing:visible").count(), await page.locator(".passage").count());
   await page.locator(".wrong-choice summary").first().click();
@@ -75,7 +75,7 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
 
   const contents = await page.context().newPage();
   await contents.goto(`${await baseUrl()}guide/`);
-  const solvedChapter = contents.getByRole("link", { name: "Task solved" });
+  const solvedChapter = contents.locator("a.is-done");
   assert.equal(await solvedChapter.getAttribute("href"), "labels/");
   await contents.close();
 
@@ -96,7 +96,7 @@ test("a link back to a chapter returns to where the reader left, unless it has a
 
   /** Leaves from the chapter's end, and returns the position after coming back. */
   async function returnFrom(path, anchor = "") {
-    await page.getByRole("link", { name: "Next chapter" }).scrollIntoViewIfNeeded();
+    await page.getByRole("link", { name: /^Next/ }).scrollIntoViewIfNeeded();
     await page.goto(base + path);
     await page.goto(base + CHAPTER + anchor);
     return position();
@@ -105,7 +105,7 @@ test("a link back to a chapter returns to where the reader left, unless it has a
   await page.goto(base + CHAPTER);
   assert.equal(await position(), 0);
   await returnFrom("#lesson/labels");
-  assert.ok(await isInView(page.getByRole("link", { name: "Next chapter" })));
+  assert.ok(await isInView(page.getByRole("link", { name: /^Next/ })));
   await page.locator(".exercise.is-current").waitFor();
   assert.equal(await returnFrom("#lesson/labels", "#top"), 0);
   assert.equal(await returnFrom("guide/"), 0);
@@ -149,6 +149,6 @@ test("turning a phone keeps the task in view", async (t) => {
 });
 
 test("a lesson links back to its chapter", async () => {
-  const { page } = await open("#lesson/pods");
-  await advanceUntil(page, page.locator('.lesson a[href="guide/pod/"]'));
+  const { page } = await open("#lesson/labels");
+  await advanceUntil(page, page.locator('.lesson a[href="guide/labels/"]'));
 });

@@ -34,6 +34,8 @@ document.documentElement.classList.add("scripted");
 
 addEventListener("DOMContentLoaded", () => {
   keepPosition();
+  // A link to a heading of the closing text shows only that text. See `path.css`.
+  if (document.getElementById(location.hash.slice(1))?.matches(".outro > h2")) return;
 
   if (document.querySelector(".story.has-cluster")) new Story(ELEMENT_URL);
   else if (document.querySelector(".has-cluster")) new Chapter(ELEMENT_URL);

@@ -357,6 +357,7 @@ mod tests {
             TextNode::Element(TextElement::Strong, _) => format!("<b {label}>"),
             TextNode::Element(TextElement::Emphasis, _) => format!("<i {label}>"),
             TextNode::Link(LinkTarget::External(url), _) => format!("<a {label} {url}>"),
+            TextNode::Link(LinkTarget::Guide(address), _) => format!("<guide {label} {address}>"),
             TextNode::Image(LinkTarget::File(address), text) => format!("<img {text} {address}>"),
             TextNode::Code(text) => format!("<c {text}>"),
             TextNode::Copy(text) => format!("<copy {text}>"),
@@ -393,6 +394,14 @@ mod tests {
         check("# Self-healing\nText", "H Self-healing | P Text");
         check("- a\n- b\n  more\n1. c\n", "L a/b more | 1 c");
         check("```\nkubectl get\n  pods\n```\nafter", "C kubectl get\n  pods | P after");
+    }
+
+    #[test]
+    fn a_link_can_lead_to_a_chapter_of_the_guide() {
+        check("[a](guide/debugging/#chart)", "P <guide a guide/debugging/#chart>");
+        for other in ["[a](guide/none/)", "[a](guide/../pod/)", "[a](guide/pod/#a/b)"] {
+            check(other, &format!("P {other}"));
+        }
     }
 
     #[test]

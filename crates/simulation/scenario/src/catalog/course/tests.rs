@@ -1,9 +1,8 @@
-//! Tests of the learning path. The catalog's tests check that every lesson file is on it, and the
-//! guide's that every chapter is.
+//! Tests of the learning path. The catalog's tests check that every lesson file is on it.
 
 use std::collections::BTreeSet;
 
-use protocol::{Place, STORY};
+use protocol::{Place, SCENES, STORY};
 
 use super::*;
 
@@ -42,6 +41,15 @@ fn next_visits_everything_once_and_leaves_the_exam_for_last() {
 
     // Only a lesson's Next can open the exam, which has no address that a chapter could link to.
     assert!(visited.last().is_some_and(|place| !place.stop.is_chapter()));
+}
+
+#[test]
+fn the_chapters_are_the_stories_and_the_lectures_scenes() {
+    let stories = lessons::stories().into_iter().map(|(name, _)| name);
+    let pages: BTreeSet<String> = stories.chain(SCENES.iter().map(ToString::to_string)).collect();
+
+    let chapters = path().places().filter(|place| place.stop.is_chapter());
+    assert_eq!(BTreeSet::from_iter(chapters.map(|place| place.stop.name.clone())), pages);
 }
 
 #[test]
