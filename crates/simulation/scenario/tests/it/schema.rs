@@ -110,6 +110,9 @@ fn every_built_in_scene_is_valid() {
     for scene in Scene::lecture().unwrap() {
         assert_eq!(check(&scene.text), Ok(()), "{}", scene.scenario.name);
     }
+    for (name, text) in lessons::stories() {
+        assert_eq!(check(&text), Ok(()), "{name}");
+    }
 }
 
 #[test]
