@@ -87,6 +87,29 @@ test("a tap on a still waits for the cluster, and the task passes with its solut
   await page.getByText("Not solved yet.").waitFor();
 });
 
+test("a task answers a wrong move, says when it has failed, and withdraws its success text", async (t) => {
+  const page = await newPage(t, { realTime: true });
+  await page.goto((await baseUrl()) + CHAPTER);
+  await page.locator(".exercise .eyebrow").click();
+  await page.locator("body.is-live").waitFor();
+  const run = (line) => page.locator("orrery-cluster").evaluate((cluster, line) => cluster.run(line), line);
+  const reply = (role) => page.locator(`#result .reply[data-role=${role}]`);
+
+  await run("kubectl label pod web-b app-");
+  await reply("hint").waitFor();
+  await run("kubectl label pod web-c app-");
+  await reply("success").waitFor();
+  await run("kubectl label pod web-c app=web");
+  await page.getByText("You solved this task earlier.").waitFor();
+  assert.equal(await reply("success").count(), 0);
+
+  await press(page, "Reset the task");
+  await run("kubectl delete pod web-b --wait=false");
+  await reply("failure").waitFor();
+  await press(page, "Replay");
+  await reply("failure").waitFor({ state: "detached" });
+});
+
 test("a link back to a chapter returns to where the reader left, unless it has an anchor or comes from the guide", async (t) => {
   const page = await newPage(t, { viewport: PHONE });
   const base = await baseUrl();

@@ -52,6 +52,23 @@ fn each_scene_has_one_chapter_on_the_path() {
 }
 
 #[test]
+fn each_story_has_the_chapter_with_its_files_name_and_a_link() {
+    let stories = lessons::stories();
+    let mut scenes = Scene::lecture().unwrap();
+    scenes.extend(stories.iter().map(|(_, text)| Scene::parse(text).unwrap()));
+    let guide = Guide::built_in(&scenes);
+
+    for (index, (name, text)) in (SCENES.len()..).zip(&stories) {
+        let (path, _) = guide.story_link(index).expect(name);
+        assert!(path.starts_with(&format!("guide/{name}/")), "{path}");
+        for link in text.split("](../").skip(1) {
+            let target = link.split('/').next().unwrap();
+            assert!(guide.entries.iter().any(|entry| entry.name == target), "{name}: {link:.30}");
+        }
+    }
+}
+
+#[test]
 fn a_scene_that_does_not_play_is_reported_once() {
     let files = crate::template::FILES.into_iter();
     let files: crate::MemoryFiles =
