@@ -14,7 +14,9 @@ use protocol::StatusIcon;
 
 pub use boxes::{INNER_RADIUS, Look, PANEL_RADIUS, REGION_RADIUS};
 pub use cards::Card;
-pub use controls::{ASKED, CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob, small_button_width};
+pub use controls::{
+    ASKED, CONTROL_H, ChipFill, Control, KNOB_RADIUS, Knob, small_button_width, usual_button_width,
+};
 pub use files::{FILE_STYLES, File, file_width};
 pub use labels::Heading;
 pub use pods::{

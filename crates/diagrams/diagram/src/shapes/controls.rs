@@ -135,9 +135,7 @@ impl<'a> Control<'a> {
             Control::Caption(text) => width_of(text, CAPTION),
             Control::Button { handle: None, .. } => 0.0,
             Control::Button { label: "", .. } => KNOB_W,
-            Control::Button { label, handle } => {
-                PADDING + width_of(label, BUTTON) + knob_w(handle) + 2.0
-            }
+            Control::Button { label, .. } => usual_button_width(label),
         }
     }
 }
@@ -309,6 +307,11 @@ impl Painter {
         }
         self.shapes.push(Shape::Knob(Box::new(knob)));
     }
+}
+
+/// Returns the width that a [`Control::Button`] needs for its label.
+pub fn usual_button_width(label: &str) -> f64 {
+    PADDING + width_of(label, BUTTON) + (KNOB_W + KNOB_GAP) + 2.0
 }
 
 /// Returns the width that [`Painter::small_button`] needs for its label at a height.

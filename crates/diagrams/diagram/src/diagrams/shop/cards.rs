@@ -16,7 +16,7 @@ use crate::text::width_of;
 
 /// Where each person stands, as shares of the crowd's free width and height. A crowd has the first
 /// few.
-const PEOPLE: [(f64, f64); 14] = [
+const PEOPLE: [(f64, f64); 13] = [
     (0.42, 0.5),
     (0.9, 0.36),
     (0.84, 0.68),
@@ -24,13 +24,12 @@ const PEOPLE: [(f64, f64); 14] = [
     (0.36, 0.8),
     (0.0, 0.4),
     (0.0, 0.68),
-    (0.72, 0.08),
-    (0.7, 0.96),
+    (0.64, 0.02),
+    (0.66, 1.0),
     (0.0, 0.06),
     (0.04, 0.98),
-    (1.0, 0.0),
-    (0.62, 0.3),
-    (1.0, 1.0),
+    (1.0, 0.08),
+    (1.0, 0.94),
 ];
 /// The same for a crowd that has only the height of a row.
 const PEOPLE_IN_ROW: [(f64, f64); 7] =
@@ -43,7 +42,7 @@ pub fn customers(scene: &mut Scene, item: &Rc<Item>, area: Area) {
     let Some(&Part::Customers { senders, .. }) = part(item) else { return };
     let senders = senders as usize;
     let (places, count, size) = if area.h >= CROWD_FROM_H {
-        (&PEOPLE[..], 3 + 2 * senders, (area.w * 0.36).min(area.h * 0.26).min(PERSON_MAX))
+        (&PEOPLE[..], 3 + 2 * senders, (area.w * 0.36).min(area.h * 0.22).min(PERSON_MAX))
     } else {
         (&PEOPLE_IN_ROW[..], 2 + senders.max(1), area.h / 2.0)
     };
@@ -96,8 +95,10 @@ pub fn deployment(scene: &mut Scene, shop: &Shop<'_>, item: &Rc<Item>, area: Are
 fn title(painter: &mut Painter, card: Area, heading: Heading<'_>) {
     const PADDING: f64 = 12.0;
     const SMALL_PADDING: f64 = 7.0;
+    /// The heights of the headings that have a caption, largest first.
+    const HEIGHTS: [f64; 3] = [52.0, 38.0, 32.0];
 
-    for h in [card.h - PADDING, 44.0_f64.min(card.h - 6.0)] {
+    for h in HEIGHTS.into_iter().filter(|h| h + SMALL_PADDING <= card.h) {
         let area = card.inset(PADDING).centered(card.w, h);
         if heading.width(h) <= area.w {
             painter.heading(area, heading);

@@ -44,18 +44,22 @@ pub fn claim(scene: &mut Scene, shop: &Shop<'_>, item: &Rc<Item>, area: Area) {
         painter.label(kind.left_center(), kind.w, caption, style.quiet());
         painter.name(name.left_center(), name.w, &item.label, style.bold());
         if let Some(file) = file {
-            in_box(painter, contents, file);
+            draw_lines(painter, contents, file);
         }
     });
 }
 
-/// Draws a file's last lines in a box, below its path if there is room for that. Draws nothing while
-/// there is no container to have the file.
+/// Draws a Pod's file in a box. Draws nothing while there is no container to have the file.
 pub fn in_box(painter: &mut Painter, area: Area, file: &File) {
-    let Some(file_lines) = &file.lines else { return };
-    painter.inner_box(area, Look::Normal);
+    if file.lines.is_some() {
+        painter.inner_box(area, Look::Normal);
+        draw_lines(painter, area.inset(GAP + 2.0), file);
+    }
+}
 
-    let area = area.inset(GAP + 2.0);
+/// Draws a file's last lines, below its path if there is room for that.
+fn draw_lines(painter: &mut Painter, area: Area, file: &File) {
+    let file_lines = file.lines.as_deref().unwrap_or_default();
     let rows = (((area.h - 2.0) / LINE_H) as usize).max(1);
     let mut texts = Vec::new();
     if rows > 1 {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use i18n::t;
 use protocol::model::shop::{CAPACITY, Part};
-use protocol::{HandleKind, Item, Kind, Listing, Overflow, StatusIcon};
+use protocol::{Handle, HandleKind, Item, Kind, Listing, Overflow, StatusIcon};
 
 use super::plan::NodeArea;
 use super::{Shop, part, pods};
@@ -14,14 +14,19 @@ use crate::diagrams::area::children;
 use crate::diagrams::overflow::{listing, unsent};
 use crate::painter::Painter;
 use crate::scene::Scene;
-use crate::shapes::{CONTROL_H, Control, Look, REGION_RADIUS, small_button_width};
-use crate::style::{Ink, T12, T13, T18, TextStyle};
-use crate::text::width_of;
+use crate::shapes::{
+    CONTROL_H, Control, Look, REGION_RADIUS, small_button_width, usual_button_width,
+};
+use crate::style::{Ink, T12, T13, T15, T18, TextStyle};
+use crate::text::{fitting_style, width_of};
 
 /// The most Pods that get a row of their own, for their file.
 const FILE_ROWS_MAX: usize = 2;
 /// From this height of its first row, a node's header is above its Pods, instead of beside them.
-const TOP_HEADER_FROM_H: f64 = 96.0;
+const TOP_HEADER_FROM_H: f64 = 84.0;
+const SMALL_TOP_HEADER_H: f64 = 34.0;
+/// From this height, that header is higher, and has a button of the usual size.
+const LARGE_HEADER_FROM_H: f64 = 96.0;
 const TOP_HEADER_H: f64 = 44.0;
 /// From this height, a header beside the Pods has two lines.
 const TWO_LINES_FROM_H: f64 = 46.0;
@@ -38,6 +43,9 @@ const LARGE_POD_H: f64 = 84.0;
 const POD_H_MAX: f64 = 52.0;
 /// The Start button keeps its label as long as each Pod beside it has this width.
 const POD_W_BESIDE_LABEL: f64 = 104.0;
+/// From this width of its row, that button has the usual size.
+const LARGE_START_FROM_W: f64 = 360.0;
+const SMALL_START_H: f64 = 32.0;
 const CAPACITY_W: f64 = 140.0;
 const SMALL_CAPACITY_W: f64 = 66.0;
 const BAR_H: f64 = 7.0;
@@ -135,7 +143,7 @@ impl<'a> Node<'a> {
             }
             if let Some(area) = start {
                 let handle = self.item.handle(HandleKind::StartPod);
-                painter.small_button(local(area), t!("shop-label-start"), handle);
+                button(painter, local(area), t!("shop-label-start"), handle);
             }
         });
         if let Some(area) = capacity {
@@ -153,7 +161,8 @@ impl<'a> Node<'a> {
         let is_header_on_top = first.h >= TOP_HEADER_FROM_H;
 
         let (header, pods) = if is_header_on_top {
-            let (header, rest) = first.inset(PADDING).split_top(TOP_HEADER_H, 0.0);
+            let h = if first.h >= LARGE_HEADER_FROM_H { TOP_HEADER_H } else { SMALL_TOP_HEADER_H };
+            let (header, rest) = first.inset(PADDING).split_top(h, 0.0);
             let header = Area { w: header.w + PADDING - 6.0, ..header.moved(0.0, 1.0) };
             (header, rest.split_bottom(LANE_H, 0.0).1)
         } else {
@@ -175,8 +184,8 @@ impl<'a> Node<'a> {
     /// Takes the space for the Start button from the end of a row, if the node has that handle.
     fn take_start_button(&self, row: &mut Area) -> Option<Area> {
         self.item.handle(HandleKind::StartPod)?;
-        let h = row.h.min(CONTROL_H);
-        let labeled_w = small_button_width(t!("shop-label-start"), h);
+        let h = if row.w >= LARGE_START_FROM_W { CONTROL_H } else { SMALL_START_H }.min(row.h);
+        let labeled_w = button_width(t!("shop-label-start"), h);
         let has_label = row.w - labeled_w >= self.rows[0].len() as f64 * POD_W_BESIDE_LABEL;
 
         let (button, rest) = row.split_right(if has_label { labeled_w } else { h }, 6.0);
@@ -190,15 +199,21 @@ impl<'a> Node<'a> {
         const GAP: f64 = 10.0;
 
         let handle = self.item.handle(HandleKind::Power);
-        let power = Control::Button { label: self.power_label(), handle };
-        let (button, rest) = header.split_right(power.width(), GAP);
-        painter.control(button, &power);
+        let h = if header.h >= TOP_HEADER_H { CONTROL_H } else { SMALL_BUTTON_H };
+        let w = handle.map_or(0.0, |_| button_width(self.power_label(), h));
+        let (power, mut text) = header.split_right(w, GAP);
+        button(painter, power.centered(w, h), self.power_label(), handle);
 
-        let (icon, text) = rest.split_left(ICON + 4.0, GAP - 2.0);
-        painter.icon(icon.center(), ICON, "k-node");
+        // In a narrow node, the name takes the place of the icon.
         let name = self.name(shop);
-        let name_w = width_of(&name, NAME).min(text.w);
-        painter.name(text.left_center(), text.w, &name, NAME.ink(self.ink()));
+        let style = fitting_style(&name, text.w, &[NAME, T15.bold(), SMALL_NAME]);
+        let name_w = width_of(&name, style).min(text.w);
+        let (icon, after_icon) = text.split_left(ICON + 4.0, GAP - 2.0);
+        if name_w <= after_icon.w {
+            painter.icon(icon.center(), ICON, "k-node");
+            text = after_icon;
+        }
+        painter.name(text.left_center(), text.w, &name, style.ink(self.ink()));
 
         let free = text.split_left(name_w, GAP).1;
         if shop.has_capacity && free.w > 0.0 {
@@ -297,4 +312,18 @@ impl<'a> Node<'a> {
     fn ink(&self) -> Ink {
         if self.is_off() { Ink::Quiet } else { Ink::Normal }
     }
+}
+
+/// Draws a button in the size that the area's height allows.
+fn button(painter: &mut Painter, area: Area, label: &str, handle: Option<&Handle>) {
+    if area.h >= CONTROL_H {
+        painter.control(area, &Control::Button { label, handle });
+    } else {
+        painter.small_button(area, label, handle);
+    }
+}
+
+/// Returns the width at which [`button`] draws its label.
+fn button_width(label: &str, h: f64) -> f64 {
+    if h >= CONTROL_H { usual_button_width(label) } else { small_button_width(label, h) }
 }

@@ -30,6 +30,8 @@ const ROW_GAP: f64 = 13.0;
 /// The width that a card needs, for several to share a row.
 const DEPLOYMENT_W_MIN: f64 = 280.0;
 const CLAIM_W_MIN: f64 = 170.0;
+/// The greatest width of a PVC in the column beside the nodes.
+const SIDE_CLAIM_W: f64 = 200.0;
 /// The heights of the parts in the column beside the nodes.
 const SIDE_CONTROL_PLANE_H: f64 = 178.0;
 const SIDE_CLAIM_H: f64 = 120.0;
@@ -160,7 +162,13 @@ impl Plan {
         };
         if !shop.claims.is_empty() {
             let row = take_row(SIDE_CLAIM_H);
-            plan.claims = share_row(row, shop.claims.len(), CLAIM_W_MIN, sizes.gap);
+            let count = shop.claims.len();
+            let row = if row.h == SIDE_CLAIM_H {
+                row.split_right(row.w.min(count as f64 * SIDE_CLAIM_W), 0.0).0
+            } else {
+                row
+            };
+            plan.claims = share_row(row, count, CLAIM_W_MIN, sizes.gap);
         }
         if !shop.waiting.is_empty() {
             plan.waiting = Some(take_row(SIDE_WAITING_H));

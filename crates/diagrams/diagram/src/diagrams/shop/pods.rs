@@ -183,7 +183,10 @@ impl<'a> Pill<'a> {
             if handle.is_some() { knob_x - radius - 1.0 } else { area.right() - size.padding };
         let mut text = Area { x: size.padding, w: right - size.padding, ..area };
         let (icon, after_icon) = text.split_left(size.icon, TEXT_GAP);
-        if after_icon.w >= TEXT_W_MIN {
+        // The second line shows the status too, so there the icon gives way to the whole name.
+        let name_w = width_of(&self.name, size.name.bold());
+        let is_in_the_way = area.h >= size.height && after_icon.w < name_w && name_w <= text.w;
+        if after_icon.w >= TEXT_W_MIN && !is_in_the_way {
             painter.mark(self.status.icon, icon.x, icon.center_y() - size.icon / 2.0, size.icon);
             text = after_icon;
         }
@@ -191,7 +194,7 @@ impl<'a> Pill<'a> {
         if let Some(file) = &self.model.file
             && text.w * NAME_SHARE >= TEXT_W_MIN
         {
-            let name_w = width_of(&self.name, size.name.bold()).max(2.0 * TEXT_W_MIN);
+            let name_w = name_w.max(2.0 * TEXT_W_MIN);
             let (name, rest) = text.split_left(name_w.min(text.w * NAME_SHARE), TEXT_GAP);
             files::in_box(painter, Area { w: rest.w - TEXT_GAP, ..rest.padded(0.0, 4.0) }, file);
             text = name;

@@ -14,7 +14,7 @@ use crate::diagrams::bounded::{dropped_item, listing, truncate, truncate_pods};
 use crate::diagrams::cluster::is_control_plane_node;
 use crate::diagrams::node_resources::milli;
 use crate::item::of_object;
-use crate::status::{node_state, pod_problem};
+use crate::status::{is_down, node_state, pod_problem};
 use crate::world::World;
 
 /// The maximum number of nodes that are sent, and of Pods on each and without a node.
@@ -35,7 +35,12 @@ pub fn items(cx: &DiagramContext<'_>, scope: &Scope<'_>, traffic: &Traffic<'_>) 
     let workers =
         world.all::<Node>().filter(|(key, it)| !is_control_plane_node(it) || has_pods(key));
     let mut nodes: Vec<_> = workers.collect();
+    let is_failing = |(key, node): &&(&Key, &Node)| {
+        is_down(&node_state(node, world.infra.machine(&key.name).powered))
+    };
+    let failing = nodes.iter().filter(is_failing).count();
     let hidden = truncate(&mut nodes, NODES_MAX, |_| false, |(key, _)| has_pods(key)).hidden;
+    let failing = (failing - nodes.iter().filter(is_failing).count()) as u32;
 
     let mut items = Vec::new();
     let mut add_pods = |parent: Option<&Item>, mut pods: Vec<&Pod>| {
@@ -72,7 +77,7 @@ pub fn items(cx: &DiagramContext<'_>, scope: &Scope<'_>, traffic: &Traffic<'_>) 
         unsent.failing += u32::from(pod_problem(pod).is_some());
     }
     frames.extend(dropped_item(None, unsent, listing("Pod", namespace, "")));
-    let hidden_nodes = Overflow { hidden, ..Overflow::default() };
+    let hidden_nodes = Overflow { hidden, failing, ..Overflow::default() };
     frames.extend(dropped_item(None, hidden_nodes, listing("Node", "", "")));
 
     frames.extend(items);
