@@ -19,6 +19,7 @@ const BROKEN = {
     mend: ["Power on node-101"],
     then: "1796 nodes are ready.",
   },
+  shop: { line: "kubectl scale deployment shop --replicas=4", select: "node/node-2", mend: ["Power on node-2"] },
 };
 
 let opened;

@@ -15,6 +15,7 @@ mod pod;
 mod preview;
 mod rbac;
 mod service;
+mod shop;
 mod statefulset;
 mod storage;
 

@@ -48,6 +48,10 @@ const MOVES: &[(View, Kind)] = &[
     (View::Namespace, Kind::StatefulSet),
     (View::Namespace, Kind::Volume),
     (View::Rbac, Kind::Binding),
+    // A scene introduces objects one by one, and those that are there share the whole pane.
+    (View::Shop, Kind::Deployment),
+    (View::Shop, Kind::Node),
+    (View::Shop, Kind::Pod),
     // The steps of a startup share the height.
     (View::PodTimeline, Kind::Cell),
     // The matching Pods and the others divide the pane by how many there are of each.

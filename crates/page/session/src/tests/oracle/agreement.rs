@@ -7,6 +7,7 @@ use protocol::{ClusterProblem, Kind, Model, StatusIcon, View, object_of};
 use super::claim::{Check, ensure};
 use super::judge::State;
 use super::messages::Text;
+use super::rules::shop;
 
 type BoardCheck = fn(State<'_>, View, &Board) -> Check;
 
@@ -18,6 +19,9 @@ pub const CHECKS: &[(&str, BoardCheck)] = &[
     ("Pods and nodes have the Cluster diagram's icons", icons_agree),
     ("a working arrow has an endpoint", arrows_have_endpoints),
     ("Pods by status", status_counts),
+    ("the strip has the cluster's requests", shop::strip),
+    ("the shop's nodes have the power of their machines", shop::power),
+    ("the shop's lines are where requests go", shop::lines),
 ];
 
 /// Returns whether the problem is that of an object, or shows in it.

@@ -6,6 +6,7 @@
 mod components;
 mod network;
 mod overview;
+pub mod shop;
 mod workloads;
 
 use super::claim::Rule;
@@ -14,7 +15,7 @@ use super::operations::Operation;
 
 /// Returns the rules of all summaries.
 pub fn summaries() -> impl Iterator<Item = &'static Rule> {
-    [overview::RULES, workloads::RULES, network::RULES]
+    [overview::RULES, workloads::RULES, network::RULES, shop::RULES]
         .into_iter()
         .chain(components::RULES)
         .flatten()

@@ -367,3 +367,17 @@ fn an_ingress_of_another_class_loses_no_requests() {
     let cluster = "{nodes: 1, provider: none, addons: [dns, ingress]}";
     check(cluster, View::Cluster, None, steps, "problem");
 }
+
+#[test]
+fn customers_follow_the_shop_through_its_failures() {
+    let customers = r#"kubectl create namespace street; kubectl run customers -n street --image=busybox:1.36 --overrides='{"spec":{"nodeName":"node-1"}}' --env=WEB=$(kubectl get service web -o jsonpath='{.spec.clusterIP}') -- sh -c 'while true; do wget -q -T 2 -O /dev/null $WEB; sleep 1; done'"#;
+    let steps = vec![
+        run(WEB, 15),
+        run(customers, 15),
+        inject(Fault::NodeOff("node-2".into()), 60),
+        inject(Fault::NodeOn("node-2".into()), 20),
+        run("kubectl scale deployment web --replicas=0", 10),
+        run("kubectl delete service web", 8),
+    ];
+    check(BARE, View::Shop, Some("service/default/web"), steps, "shop-ready");
+}

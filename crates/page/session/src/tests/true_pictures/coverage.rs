@@ -53,6 +53,25 @@ pub fn check(picture: &mut Picture<'_>) {
                 accounts_for(picture, inside.collect());
             }
         }
+        // Its Service need not exist.
+        (View::Shop, _) => {
+            let focus = picture.board.focus.as_deref().unwrap_or_default();
+            let namespace = focus.split('/').nth(1).unwrap_or_default().to_owned();
+            if let Some(service) = subject.filter(|subject| subject.kind == "service") {
+                shows(picture, service);
+            }
+
+            // A Pod that the scheduler hasn't seen yet appears a moment later.
+            let is_new = |pod: &ApiObject| {
+                let pod = pod.typed::<api::core::v1::Pod>();
+                pod.spec.node_name.is_empty() && pod.status.conditions.is_empty()
+            };
+            for kind in ["pod", "deployment", "persistentvolumeclaim"] {
+                let mut inside = all(kind);
+                inside.retain(|it| it.namespace == namespace && !(kind == "pod" && is_new(it)));
+                accounts_for(picture, inside);
+            }
+        }
         // In these, the focus only narrows what is drawn.
         (
             View::NetworkPolicies

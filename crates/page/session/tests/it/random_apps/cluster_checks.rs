@@ -15,6 +15,11 @@ pub fn check(view: View, case: &mut Case, truth: &Truth, page: &mut Page) {
         View::NodeResources => node_resources(case, truth, &name),
         View::Namespace => self::namespace(case, truth, page, &name),
         View::Labels => case.accounts_for("Pod", &truth.pods(|pod| pod.namespace == namespace)),
+        View::Shop => {
+            // The focus is a Service, or else a namespace.
+            let namespace = if namespace.is_empty() { name } else { namespace };
+            case.accounts_for("Pod", &truth.pods(|pod| pod.namespace == namespace));
+        }
         View::Pod => pod(case, truth),
         View::ConfigMap | View::Secret if name == truth.app.config => {
             config(case, truth, view, &namespace)
