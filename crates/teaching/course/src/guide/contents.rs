@@ -28,8 +28,15 @@ pub(super) fn page(guide: &Guide<'_>, cover: Option<&SceneStills>) -> (String, S
 
     // A press on the picture opens the page on which its handles work.
     let cover = cover.and_then(|stills| stills.stages.first()).map(|still| {
-        let picture = if is_built_in { picture_in_panes(still, STORY_WIDE, STORY_NARROW) } else { picture(still) };
-        format!(r#"<a href="{first}/" tabindex="-1" aria-hidden="true"><figure class="plate">{picture}</figure></a>"#)
+        let (class, picture) = if is_built_in {
+            ("story-cover", picture_in_panes(still, STORY_WIDE, STORY_NARROW))
+        } else {
+            ("", picture(still))
+        };
+        let plate = format!(r#"<figure class="plate">{picture}</figure>"#);
+        format!(
+            r#"<a class="{class}" href="{first}/" tabindex="-1" aria-hidden="true">{plate}</a>"#
+        )
     });
 
     let body = format!(
