@@ -53,6 +53,7 @@ pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
     let figure = if container.is_narrow { narrow } else { wide };
     let areas = card::figure_areas(page, figure);
     let pane = Some(areas.diagram_size());
+    let scrolls = areas.is_stacked() && !page.is_story();
     let line = command::scene_line(page, bus).map(SceneLine::without_controls);
 
     html! {
@@ -60,7 +61,7 @@ pub fn scene(page: &Page, bus: &Bus, container: &Container) -> Html {
             if page.run.time.is_split() {
                 { deferred::panel_in(deferred::FUTURES, || compare::side_by_side(page, bus, pane)) }
             } else {
-                <Canvas {view} {board} {emphasis} {pane} is_scene={areas.is_stacked()} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
+                <Canvas {view} {board} {emphasis} {pane} is_scene={scrolls} selected={page.run.details.selected.clone()} playing={page.run.time.clock.playing} speed={page.run.time.clock.speed}
                     stop={None::<Stop>} is_bare_story={page.is_story()} presenting=false spotlight=false whole=true namespace={page.terminal.place.1.clone()} />
             }
             { card::card_area(page, bus, Some(figure)) }

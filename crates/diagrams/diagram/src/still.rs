@@ -75,7 +75,8 @@ pub struct Still {
 pub enum Fitting {
     /// It scrolls to the stage's parts, as in Present mode.
     Lecture,
-    /// It shrinks, because in a chapter a swipe scrolls the text. Above a card, it scrolls instead.
+    /// It shrinks, because in a chapter a swipe scrolls the text. Above a card, it scrolls instead,
+    /// unless it's a story's, whose reader needs all of its handles.
     Chapter,
     /// It always shrinks.
     Whole,
@@ -134,9 +135,10 @@ impl Still {
         let areas = FigureAreas::new(pane, emphasis.and_then(|it| it.stage.card_space));
         let size = areas.diagram_size();
         let board = self.shown_board();
+        let scrolls = areas.is_stacked() && !emphasis.is_some_and(|it| it.stage.is_in_story);
 
         let (plain, scale) = match fitting {
-            Fitting::Chapter if !areas.is_stacked() => figure_layout(self.view, &board, size),
+            Fitting::Chapter if !scrolls => figure_layout(self.view, &board, size),
             Fitting::Chapter | Fitting::Lecture => stage_layout(self.view, &board, size),
             Fitting::Whole => whole(self.view, &board, size),
         };
@@ -233,9 +235,13 @@ impl Still {
 
 /// Lays out a stage's diagram as Present mode does. Returns the scene and its scale.
 pub fn stage_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
+    filled_layout(view, board, stage_size(view, pane))
+}
+
+fn filled_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
     let lay_out = |size| layout(view, board, size);
     if view != View::Application {
-        return fill_stage(board, stage_size(view, pane), &lay_out);
+        return fill_stage(board, pane, &lay_out);
     }
 
     let scale = application::detailed_scale(board, pane).unwrap_or(1.0);
@@ -244,7 +250,7 @@ pub fn stage_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
 
 /// Like [`stage_layout`], but shrinks a diagram that doesn't fit, as a chapter's figure does.
 pub fn figure_layout(view: View, board: &Board, pane: Size) -> (Scene, f64) {
-    let (scene, scale) = stage_layout(view, board, pane);
+    let (scene, scale) = filled_layout(view, board, pane);
     if scene.fits(pane, scale) { (scene, scale) } else { whole(view, board, pane) }
 }
 

@@ -26,7 +26,7 @@ mod zoom;
 use std::rc::Rc;
 
 use diagram::diagrams::TOP;
-use diagram::{BATCH_FROM, Board, Emphasis, Size, whole};
+use diagram::{BATCH_FROM, Board, Emphasis, Size, stage_size, whole};
 use i18n::t;
 use protocol::{GridOptions, Key, Stop, View};
 use yew::prelude::*;
@@ -349,7 +349,9 @@ fn use_layout(
             return Scaled { scene, scale, slides: map.slides() };
         }
 
-        let scaled = last_scale.borrow_mut().draw(view, board, size, presenting, is_stage);
+        let can_scroll = is_stage && !is_whole && !board.is_half;
+        let room = if can_scroll { stage_size(view, size) } else { size };
+        let scaled = last_scale.borrow_mut().draw(view, board, room, presenting, is_stage);
 
         // An audience can't scroll. But a crowded diagram would become too small to read.
         let is_shown_whole = is_whole || (presenting && !is_stage && board.len() < BATCH_FROM);

@@ -19,8 +19,9 @@ impl Board {
             board.keep_offered_handles(stage);
         }
 
-        // A story's own text explains what is wrong, once the reader has looked for it.
+        // A story's own text chooses the subject, and explains what is wrong once the reader has looked.
         if stage.is_in_story {
+            board.choices = Rc::default();
             let answer = Rc::make_mut(&mut board.answer);
             answer.why.clear();
             answer.example = None;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use diagram::{
     BATCH_FROM, Board, PROJECTED_SCALE, Scene, Size, at_scale, cluster_layout, fill, fill_half,
-    fill_stage, layout, scale_for, stage_size,
+    fill_stage, layout, scale_for,
 };
 use protocol::View;
 
@@ -44,7 +44,6 @@ impl LastScale {
         presenting: bool,
         is_stage: bool,
     ) -> Scaled {
-        let size = if is_stage && !board.is_half { stage_size(view, size) } else { size };
         let last = self.0.filter(|last| last.view == view && last.size == size);
 
         // Asking the browser for `:hover` recalculates styles, and a crowded diagram has one scale anyway.

@@ -18,7 +18,7 @@ use crate::painter::{Painter, Shape};
 use crate::scene::Scene;
 use crate::shapes::{INNER_RADIUS, Look, PillStyle};
 use crate::style::{Ink, T12, T13, T14, T15, T20, T24, TextStyle};
-use crate::text::{fitting_style, width_of};
+use crate::text::{fitting_style, lines, width_of};
 
 const GAP: f64 = 4.0;
 const ROW_H_MIN: f64 = 34.0;
@@ -32,6 +32,7 @@ const ROOMY_FROM_H: f64 = 260.0;
 /// The share of a row that a long name leaves to its value, and the gap between them.
 const VALUE_SHARE_MAX: f64 = 0.45;
 const VALUE_GAP: f64 = 10.0;
+const STATUS_LINE_H: f64 = 15.0;
 
 /// The sizes of the open Pod.
 #[derive(Clone, Copy)]
@@ -191,9 +192,14 @@ fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool)
 
     let is_roomy = area.h >= ROW_H_ROOMY;
     let text = draw_icon(painter, area, model.delivery);
+    let status_style = T12.right().ink(look.ink());
+    let lines_max = if area.h >= ROW_H_ROOMY + STATUS_LINE_H { 2 } else { 1 };
+    let status = lines(&row.state.word, text.w, status_style, lines_max);
+
+    let middle = area.center_y() - STATUS_LINE_H * (status.len() - 1) as f64 / 2.0;
     let offset = if is_roomy { 11.0 } else { 7.5 };
-    let top = area.center_y() - offset;
-    let bottom = area.center_y() + offset;
+    let top = middle - offset;
+    let bottom = middle + offset;
 
     let name_styles: &[TextStyle] = if is_roomy {
         &[T15.mono().bold(), T13.mono().bold(), T12.mono().bold()]
@@ -215,9 +221,11 @@ fn draw_row(painter: &mut Painter, area: Area, row: &Item, names_delivery: bool)
     let style = fitting_style(&model.value, value_w, value_styles).ink(color);
     painter.label((text.right(), top), value_w, &model.value, style);
 
-    let status_style = T12.right().ink(look.ink());
     let status_w = width_of(&row.state.word, status_style).min(text.w);
-    painter.label((text.right(), bottom + 0.5), status_w, &row.state.word, status_style);
+    for (index, line) in status.iter().enumerate() {
+        let y = bottom + 0.5 + STATUS_LINE_H * index as f64;
+        painter.label((text.right(), y), status_w, line, status_style);
+    }
 
     let kind = if model.delivery == Delivery::Variable {
         t!("config-label-env")
@@ -264,7 +272,12 @@ pub fn draw_placeholder<'a>(painter: &mut Painter, area: Area) -> Vec<Placed<'a>
     for ((delivery, kind, detail), row) in ways.into_iter().zip(rest.rows(&[1.0, 1.0], 8.0)) {
         painter.inner_box(row, Look::Absent);
         let text = draw_icon(painter, row, delivery);
-        painter.label((text.x, row.center_y() - 8.0), text.w, kind, T14.bold().quiet());
+        let style = T14.bold().quiet();
+        if width_of(kind, style) > text.w {
+            painter.paragraph(text, kind, style);
+            continue;
+        }
+        painter.label((text.x, row.center_y() - 8.0), text.w, kind, style);
         painter.label_if_fits((text.x, row.center_y() + 9.0), text.w, detail, T12.quiet());
     }
     Vec::new()

@@ -20,6 +20,7 @@ const IMAGE_FROM_H: f64 = 140.0;
 const NARROW_BELOW_W: f64 = 220.0;
 /// The height of a container's role and name together.
 const TITLE_H: f64 = 62.0;
+const TITLE_GAP: f64 = 4.0;
 /// The space around the layers of its files.
 const LAYERS_MARGIN: f64 = 10.0;
 
@@ -32,7 +33,10 @@ pub fn draw(painter: &mut Painter, area: Area, container: &Item) {
 
     let (left, right) = if area.w < NARROW_BELOW_W { (7.0, 4.0) } else { (13.0, 8.0) };
     let inner = Area { x: area.x + left, w: area.w - left - right, ..area };
-    let (title, rest) = inner.split_top(TITLE_H + LAYERS_MARGIN, 4.0);
+
+    // The title gives up its margin if that makes room for the layers.
+    let spare_h = (area.h - TITLE_GAP - layers::H_MIN - LAYERS_MARGIN).floor();
+    let (title, rest) = inner.split_top(spare_h.clamp(TITLE_H, TITLE_H + LAYERS_MARGIN), TITLE_GAP);
     let files_area = Area { y: rest.y, h: rest.h - LAYERS_MARGIN, ..area.inset(LAYERS_MARGIN) };
 
     let image_area = if layers::fit(files_area) {

@@ -15,6 +15,8 @@ const LAYER_W_MIN: f64 = 170.0;
 const LAYER_H_MIN: f64 = 58.0;
 const LAYER_H_MAX: f64 = 120.0;
 const GAP: f64 = 6.0;
+/// The least height of both layers together.
+pub const H_MIN: f64 = 2.0 * LAYER_H_MIN + GAP;
 const PADDING: f64 = 9.0;
 /// The height of a layer's first line, which names it.
 const NAME_H: f64 = 22.0;
@@ -29,7 +31,7 @@ const POD_H_MIN: f64 = 220.0;
 
 /// Returns whether an area has space for both layers.
 pub fn fit(area: Area) -> bool {
-    area.w >= LAYER_W_MIN && area.h >= 2.0 * LAYER_H_MIN + GAP
+    area.w >= LAYER_W_MIN && area.h >= H_MIN
 }
 
 /// Draws the writable layer above the image, at the bottom of an area. Returns the image's area.
