@@ -186,10 +186,9 @@ steps:
     4. The application runs. If it keeps exiting, the STATUS alternates between `Error` and `CrashLoopBackOff`.
     5. The readiness probe succeeds, and READY changes from `0/1` to `1/1`.
 
-    So always start with `kubectl get`. It doesn't say why a Pod is failing, but it says how far the Pod has come:
+    So always start with `kubectl get`, which shows how far a Pod has come. List the Pods, and find each one's stage:
 
     - `kubectl get pods`{run}
-  predict: {ask: "Which Deployment's Pod has passed all five stages?", pick: deployment, answer: stock}
   checks:
   - ran: kubectl get pods
     succeeded: true
@@ -256,7 +255,7 @@ steps:
     Get the `mailer` Pod running. The release notes say that the image's tag is `2.0`, and that the mail server is
     `smtp.bakery.example`.
 
-    There are two faults, and the first hides the second. After each fix, run `kubectl get pods`{run} and read the events again.
+    There are two faults, and the first hides the second. Change objects with `kubectl edit`. After each fix, run `kubectl get pods`{run} and read the events again.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: mailer}, status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}}
     hold: 2s
@@ -341,7 +340,8 @@ steps:
     The `search` Pod is `Running` and has never restarted, but READY says `0/1`. A Service would send it no traffic.
 
     This time, choose the commands yourself. Kubernetes knows what is failing, and the application knows what would work. Make
-    the Pod ready, and keep a readiness probe that tests its health.
+    the Pod ready, and keep a readiness probe that tests its health. `kubectl edit` is the quickest way to change one.
+  predict: {ask: "Which component decides that this Pod isn't ready?", pick: part, answer: kubelet}
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: search}, status: {replicas: 1, updatedReplicas: 1, readyReplicas: 1}}
     hold: 2s
@@ -375,7 +375,7 @@ steps:
     To build that page, `web` calls `http://stock/`. Follow the request one hop at a time. Can `web` reach `stock`? Does `stock`
     answer from inside its own container, and on which port? `netstat -ltn` lists the ports that a container listens on.
 
-    Find the broken hop, and fix it.
+    Find the broken hop, and fix it with `kubectl edit`.
   checks:
   - request: {get: "http://web/", times: 4}
     text: The shop's page responds

@@ -105,7 +105,7 @@ impl Next {
             Next::Exam => t!("web-path-next-exam", summary = ExamStop::summary()),
             Next::Listed(_) | Next::List => return Html::default(),
         };
-        html! { <p class="up-next">{ text }</p> }
+        html! { <p class="path-next">{ text }</p> }
     }
 }
 
