@@ -6,6 +6,8 @@ import { baseUrl, close, newProfile, violations } from "./harness.mjs";
 after(close);
 
 const PHONE = { width: 390, height: 664 };
+/** A reader who jumps to the end still watches the last goal, which takes a minute. */
+const WHOLE_STORY_MS_MAX = 300_000;
 
 /** Opens the story. `prepare` gets the page first. */
 async function openStory(t, options = {}, prepare = () => {}) {
@@ -17,11 +19,12 @@ async function openStory(t, options = {}, prepare = () => {}) {
   return page;
 }
 
-/** Opens the story, whose cluster starts only once `release` is called. */
+/** Opens the story, whose link arrives only after `release()`, and never after `release("abort")`. */
 async function openHeldStory(t, options) {
-  const { promise, resolve: release } = Promise.withResolvers();
-  const page = await openStory(t, options, (page) => page.route("**/embed/orrery.js", (route) => promise.then(() => route.continue())));
-  return { page, release };
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const hold = (route) => released.then((action = "continue") => route[action]());
+  return { page: await openStory(t, options, (page) => page.route("**/link.*.txt", hold)), release };
 }
 
 const goal = (page, index) => page.locator(".goal").nth(index);
@@ -85,7 +88,7 @@ test("scrolling past a goal does it, scrolling back loses nothing, and a reload 
   const page = await openStory(t);
   await page.locator("body.is-live").waitFor();
   await scrollPast(page, 0);
-  await page.locator("#doing", { hasText: "Unplug the computer." }).waitFor();
+  await page.locator("#doing p", { hasText: "Unplug the computer." }).waitFor();
   await passed(page, 0);
 
   await scrollPast(page, 2);
@@ -104,11 +107,11 @@ test("scrolling past a goal does it, scrolling back loses nothing, and a reload 
 });
 
 test("after the last goal, the reader can copy a replay and try again", async (t) => {
-  const page = await openStory(t);
+  const page = await openStory(t, { permissions: ["clipboard-read", "clipboard-write"] });
   await page.locator("body.is-live").waitFor();
   await page.keyboard.press("End");
 
-  await page.getByRole("button", { name: "Copy a link that replays it" }).click();
+  await page.getByRole("button", { name: "Copy a link that replays it" }).click({ timeout: WHOLE_STORY_MS_MAX });
   await page.getByText("The link is copied.").waitFor();
   assert.ok((await page.evaluate(() => navigator.clipboard.readText())).startsWith(`${await baseUrl()}#`));
   assert.match(await page.evaluate(() => localStorage.getItem("orrery:lessons")), /story/);
@@ -132,13 +135,12 @@ test("without JavaScript, the story is an article about one run", async (t) => {
 });
 
 test("it's the same article in print, and if the cluster doesn't start", async (t) => {
-  const { promise, resolve: fail } = Promise.withResolvers();
-  const page = await openStory(t, {}, (page) => page.route("**/link.*.txt", (route) => promise.then(() => route.abort())));
+  const { page, release } = await openHeldStory(t);
   await page.emulateMedia({ media: "print" });
   await checkArticle(page);
 
   await page.emulateMedia({ media: "screen" });
-  fail();
+  release("abort");
   await page.locator("#story-failed").waitFor();
   await checkArticle(page);
   assert.deepEqual(await violations(page), []);
