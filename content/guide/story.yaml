@@ -22,12 +22,16 @@ images:
   script: touch /data/orders; sleep infinity
 timeline:
 - {at: 9s, run: "kubectl taint node node-4 customers=only:NoSchedule"}
+- {at: 15s, run: kubectl scale deployment customers -n street --replicas=1}
+opens: 60s
 manifests: |
   apiVersion: v1
   kind: Pod
   metadata: {name: shop-1, labels: {app: shop}}
   spec:
     nodeName: node-1
+    # The reader may leave the node unplugged for longer than the five minutes after which its Pods are evicted.
+    tolerations: [{operator: Exists, effect: NoExecute}]
     containers:
     - {name: shop, image: "shop:v1", ports: [{containerPort: 8080, hostPort: 80}]}
   ---
@@ -39,6 +43,7 @@ manifests: |
   kind: Deployment
   metadata: {name: customers, namespace: street}
   spec:
+    replicas: 0
     selector: {matchLabels: {app: customers}}
     template:
       metadata: {labels: {app: customers}}
@@ -197,9 +202,9 @@ scene:
     summary: How Kubernetes works, in 15 minutes of breaking things.
   steps:
   - name: One computer
-    text: The shop runs on [one computer](node/node-1), and every [dot](customers) is a customer.
+    text: The shop runs on [one computer](node/node-1), and every dot is a customer.
     passage: |
-      This is your shop. It runs on [one computer](node/node-1), and every [dot](customers) is a customer who wants coffee.
+      This is your shop. It runs on [one computer](node/node-1), and every dot is a customer who wants coffee.
 
       Business is good. Let's ruin it.
     omit: [node/node-2, node/node-3, node/node-4, names, versions, capacity, control-plane]
@@ -212,7 +217,7 @@ scene:
       checks:
       - {component: {name: kubelet, node: node-1, is: stopped}, hold: 3s}
       success: >-
-        That took no skill at all, and it had cost you {failed|customer|customers} before you could blink twice.
+        That took no skill at all, and you had lost {failed|customer|customers} by the time I looked.
         Real computers do this without your help, preferably at night.
       solution: [{fail: {node: node-1}}]
 
