@@ -5,6 +5,7 @@
 
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { STORY_PREFIX } from "../loader/visit.js";
 import { groupFunctions } from "./group-functions.js";
 
 const SHARED = 0, SNAPSHOT = 1;
@@ -12,6 +13,8 @@ const SHARED = 0, SNAPSHOT = 1;
 const SCENE_WEIGHT_MAX = 8, SCENE_WEIGHT_POWER = 6;
 /** A new visitor waits for the first command's modules. */
 const COMMAND_WEIGHT = 16;
+/** The visit of the story with which most readers begin. */
+const OPENING_STORY = `${STORY_PREFIX}story`;
 
 const [folder] = process.argv.slice(2);
 const read = (/** @type {string} */ name) => readFileSync(join(folder, name), "utf8");
@@ -31,11 +34,13 @@ const groups = [[...shared], [], ...groupFunctions(phases.flat(), phases.flatMap
 
 /** @param {number[][]} lists One for each profile. */
 function weightsOf(lists) {
-  const isScene = (/** @type {number} */ at) => profiles[at].keys[0]?.startsWith("scene/");
+  // A story does more than any scene and has no budget, so it must not make the scenes count less.
+  const isScene = (/** @type {number} */ at) => profiles[at].keys.some((key) => key.startsWith("scene/") && !key.startsWith(STORY_PREFIX));
   const bytes = lists.map((list) => list.reduce((sum, index) => sum + sizes[index], 0));
   const largest = Math.max(...bytes.filter((_, at) => isScene(at)));
   return bytes.map((own, at) => {
     if (isScene(at)) return SCENE_WEIGHT_MAX * (own / largest) ** SCENE_WEIGHT_POWER;
+    if (lists === phases[0] && profiles[at].keys.includes(OPENING_STORY)) return SCENE_WEIGHT_MAX;
     return lists === phases[0] && profiles[at].keys.includes("") ? COMMAND_WEIGHT : 1;
   });
 }
