@@ -47,6 +47,31 @@ fn check(body: &str) {
 }
 
 #[test]
+fn a_story_has_a_picture_of_each_stage_and_its_unmatched_entries_are_marked() {
+    let body = "\
+scene:
+  steps:
+  - text: First.
+    omit:
+    - node/node-2
+    - node/node-3 # ! never matches
+    handles:
+    - cordon node/*
+    - replicas node/* # ! never matches
+    goal:
+      text: Create a.
+      checks: [{expect: {kind: ConfigMap, metadata: {name: a}}}]
+      solution: kubectl create cm a
+  - text: Second.
+";
+    check(body);
+
+    let (pictures, _) = preview(&format!("{HEAD}{body}"));
+    let has_node = pictures.iter().map(|it| it.drawing.contains("data-part=\"node/node-2\""));
+    assert_eq!(Vec::from_iter(has_node), [false, true]);
+}
+
+#[test]
 fn a_failing_command_is_marked() {
     check(
         "scene:
