@@ -57,6 +57,8 @@ pub struct Views {
     activity: ActivityLog,
     /// The number of API writes since the last frame.
     writes: usize,
+    /// The number of requests that the cluster has counted, including those without a record.
+    request_count: u64,
     scale_up: ScaleUp,
     now: Instant,
 }
@@ -128,7 +130,6 @@ impl Views {
     /// Records a network request sent by a Pod.
     pub fn request(&mut self, now: Instant, from: &Key, trace: &Trace) {
         self.now = now;
-        self.refresh(View::Shop);
         self.traffic.note_refusal(now, Some(from), trace);
         let service = self.service_asked(trace);
         self.traffic.calls.note(&self.world, now, from, service.as_ref(), trace);
@@ -158,7 +159,6 @@ impl Views {
     /// Records a network request sent by an external client.
     pub fn external_request(&mut self, now: Instant, trace: &Trace) {
         self.now = now;
-        self.refresh(View::Shop);
         self.traffic.note_refusal(now, None, trace);
         if let Some(open) = find(&mut self.open, View::Service)
             && is_sent_from_outside(&self.world, &open.about.key, trace)
@@ -171,6 +171,13 @@ impl Views {
         self.traffic.note_external(now, pulse.tone == Tone::Request);
         if let Some(open) = find(&mut self.open, View::Cluster) {
             open.canvas.pulse(pulse);
+        }
+    }
+
+    /// Notes how many requests the cluster has counted, which the Shop diagram shows.
+    pub fn set_request_count(&mut self, count: u64) {
+        if std::mem::replace(&mut self.request_count, count) != count {
+            self.refresh(View::Shop);
         }
     }
 

@@ -207,6 +207,7 @@ impl Feed {
 
 /// Forwards the requests that Pods and external clients have sent.
 fn drain_requests(cluster: &mut Cluster, views: &mut Views) {
+    views.set_request_count(request_counts(cluster).all);
     for request in cluster.take_request_records() {
         match request.from {
             Some((namespace, name)) => {

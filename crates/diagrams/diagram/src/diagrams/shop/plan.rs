@@ -38,7 +38,7 @@ const SIDE_CLAIM_H: f64 = 120.0;
 const SIDE_WAITING_H: f64 = 100.0;
 
 /// The height below which a node makes the diagram scroll, and its greatest height.
-const NODE_H_MIN: f64 = 34.0;
+const NODE_H_MIN: f64 = 32.0;
 const NODE_H_MAX: f64 = 200.0;
 /// Nodes beyond this number are drawn only if all get the height after it.
 const NODES_ALWAYS: usize = 3;
@@ -46,6 +46,8 @@ const FURTHER_NODE_H_MIN: f64 = 54.0;
 
 /// The sizes that depend on the pane's height.
 struct Sizes {
+    /// How much of the usual margins above and below is used too.
+    into_margin: f64,
     gap: f64,
     strip_h: f64,
     strip_gap: f64,
@@ -58,6 +60,7 @@ struct Sizes {
 }
 
 const TALL: Sizes = Sizes {
+    into_margin: 0.0,
     gap: 8.0,
     strip_h: 50.0,
     strip_gap: 12.0,
@@ -67,6 +70,7 @@ const TALL: Sizes = Sizes {
     control_plane_h: 80.0,
 };
 const LOW: Sizes = Sizes {
+    into_margin: 6.0,
     gap: 4.0,
     strip_h: 29.0,
     strip_gap: 4.0,
@@ -110,6 +114,8 @@ impl Plan {
     /// the nodes don't fit otherwise.
     pub fn new(shop: &Shop<'_>, area: Area, counts_h: f64) -> Plan {
         let sizes = if area.h >= TALL_FROM_H { &TALL } else { &LOW };
+        let area = area.padded(0.0, -sizes.into_margin);
+
         let (plan, missing_h) = Plan::within(shop, area, counts_h, sizes);
         if missing_h > 0.0 {
             return Plan::within(shop, Area { h: area.h + missing_h, ..area }, counts_h, sizes).0;

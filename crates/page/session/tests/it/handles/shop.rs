@@ -7,7 +7,7 @@ use protocol::{Command, HandleKind, Model, StageOutline, Step, TimeCommand, View
 
 use super::Demo;
 use crate::page::Page;
-use crate::panes::{PANES, Pane};
+use crate::panes::{PANES, Pane, WINDOW};
 
 /// One Pod, and a customer that reaches it through its node's address. Version 2 answers with errors,
 /// and version 3 after the customer has given up.
@@ -200,7 +200,9 @@ fn an_error_and_a_late_response_are_turned_away_although_the_pod_is_ready() {
         let mut demo = with_service();
         step(&mut demo, &format!("kubectl set image pod/shop-1 shop=shop:{tag}"));
         check_served(&mut demo, false);
-        assert!(demo.drawn_text().contains(&format!("{tag} · Ready, but failing")));
+
+        let text = demo.text_in(WINDOW);
+        assert!(text.contains(&format!("{tag} · Ready, but failing")), "{text}");
     }
 }
 
@@ -279,13 +281,11 @@ fn without_names_it_uses_plain_words() {
     assert_eq!(texts[..5], ["Unplug", "computer", "Start a copy", "shop", "Open"]);
 }
 
-/// Lays a board out with every subset of these items omitted. Any two of the first three, which
-/// can each need a row of their own, must fit without scrolling.
+/// Lays a board out with every subset of these items omitted.
 fn layout_errors(board: &Board) -> Vec<String> {
-    const OPTIONAL: [&str; 10] = [
+    const OPTIONAL: [&str; 9] = [
         "control-plane",
-        "persistentvolumeclaim/*",
-        "pod/default/orders-*",
+        "*/orders*",
         "customers",
         "service/*",
         "deployment/*",
@@ -294,7 +294,6 @@ fn layout_errors(board: &Board) -> Vec<String> {
         "capacity",
         "names",
     ];
-    const EXTRAS: usize = 3;
 
     let mut errors = Vec::new();
     for subset in 0..1 << OPTIONAL.len() {
@@ -303,12 +302,11 @@ fn layout_errors(board: &Board) -> Vec<String> {
         let omit = omitted.chain(["deployment/default/orders"]).map(Into::into).collect();
         let stage = StageOutline { omit, ..Default::default() };
         let shown = board.for_stage(&stage);
-        let extras = (0..EXTRAS).filter(|index| !is_omitted(index)).count();
 
         for pane in STORY_PANES.into_iter().chain([PANES[2]]) {
             let (scene, scale) = pane.draw(View::Shop, &shown);
             let mut found = [scene.faults(), scene.overlaps()].concat();
-            if extras < EXTRAS && !scene.fits(pane.size, scale) {
+            if !scene.fits(pane.size, scale) {
                 found.push("needs scrolling".into());
             }
             errors.extend(found.iter().map(|it| format!("{} {:?}: {it}", pane.name, stage.omit)));
