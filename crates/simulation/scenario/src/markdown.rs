@@ -80,13 +80,16 @@ pub(crate) fn has_valid_actions(text: &str) -> bool {
 /// Parser events, each with its byte range in the source.
 type Events<'a> = dyn Iterator<Item = (Event<'a>, Range<usize>)> + 'a;
 
-/// Collects parser events into blocks. Nested lists are flattened into the outermost one.
+/// Collects parser events into blocks. Nested lists are flattened into the outermost one, except that
+/// a chapter of the guide keeps a second level.
 #[derive(Default)]
 struct Builder<'a> {
     source: &'a str,
     is_guide: bool,
     /// Whether this builder collects the inside of a span.
     is_nested: bool,
+    /// Whether it collects a list inside another list's item.
+    is_sublist: bool,
     blocks: Vec<TextNode>,
     /// The spans of the current paragraph or list item.
     spans: Vec<TextNode>,
@@ -123,6 +126,11 @@ impl<'a> Builder<'a> {
             Event::End(TagEnd::TableHead) => self.end_row(TextElement::HeaderCell),
             Event::End(TagEnd::TableRow) => self.end_row(TextElement::Cell),
 
+            Event::Start(Tag::List(_))
+                if self.is_guide && self.list_depth > 0 && !self.is_sublist =>
+            {
+                self.sublist(event, range, events)
+            }
             Event::Start(Tag::List(first)) => {
                 self.end_run();
                 if self.list_depth == 0 {
@@ -143,6 +151,19 @@ impl<'a> Builder<'a> {
 
             event => self.inline_event(event, range, events),
         }
+    }
+
+    /// Adds the list that `start` opens to the current item.
+    fn sublist(&mut self, start: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {
+        let mut inner =
+            Builder { source: self.source, is_guide: true, is_sublist: true, ..Builder::default() };
+        inner.event(start, range, events);
+        while inner.list_depth > 0
+            && let Some((event, range)) = events.next()
+        {
+            inner.event(event, range, events);
+        }
+        self.spans.append(&mut inner.blocks);
     }
 
     fn inline_event(&mut self, event: Event<'a>, range: Range<usize>, events: &mut Events<'a>) {

@@ -26,6 +26,14 @@ fn links_lead_to_the_web_or_to_a_chapter() {
 }
 
 #[test]
+fn a_list_keeps_its_second_level() {
+    assert_eq!(
+        blocks("1. a\n   - b\n     - c\n2. d"),
+        r#"<ol start="1"><li>a<ul><li>b</li><li>c</li></ul></li><li>d</li></ol>"#
+    );
+}
+
+#[test]
 fn a_heading_can_have_an_anchor() {
     assert_eq!(blocks("## The chart {#chart}"), r#"<h2 id="chart">The chart</h2>"#);
 }
