@@ -150,6 +150,16 @@ impl<'r> Fields<'r> {
         self.value.get(key).is_some_and(|value| !value.is_null())
     }
 
+    /// Rejects a field that a shared reader has read, but that this object can't have. If it isn't
+    /// set, the message about an unknown field no longer suggests it.
+    pub fn reject(&self, key: &'static str, message: &str) {
+        if self.has(key) {
+            self.report_error(key, message);
+        } else {
+            self.known.borrow_mut().retain(|known| *known != key);
+        }
+    }
+
     /// Returns whether the field is a list.
     pub fn has_list(&self, key: &str) -> bool {
         self.value.get(key).is_some_and(|value| value.as_array().is_some())

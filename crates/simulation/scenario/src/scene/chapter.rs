@@ -105,16 +105,14 @@ fn read_task(fields: Fields<'_>, scene: &SceneOutline) -> SceneTask {
     if scene.is_story {
         fields.report_error("", "a scene whose stages have goals can't have a \"task\"");
     }
-    if fields.has("buttons") {
-        let message = "a task has no \"buttons\"; put a command in a code block of its \"text\"";
-        fields.report_error("buttons", message);
-    }
 
     let task = SceneTask {
         goal: goal::read(&fields),
         hint: read_prose(&fields, "hint"),
         stage: read_start(&fields, scene),
     };
+    let message = "a task has no \"buttons\"; put a command in a code block of its \"text\"";
+    fields.reject("buttons", message);
     goal::require_checks(&fields, "a task");
     fields.finish();
     task

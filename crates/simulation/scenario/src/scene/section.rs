@@ -234,11 +234,8 @@ fn read_actions(fields: &Fields<'_>, defaults: &StepDefaults) -> SceneStep {
 
 fn read_goal(fields: Fields<'_>, has_duration: bool) -> SceneGoal {
     let goal = goal::read(&fields);
-    if fields.has("failed") {
-        let message =
-            "only a task can have \"failed\"; give a hint, and let the solution repair it";
-        fields.report_error("failed", message);
-    }
+    let message = "only a task can have \"failed\"; give a hint, and let the solution repair it";
+    fields.reject("failed", message);
 
     // A goal with a duration ends by itself.
     if !has_duration {

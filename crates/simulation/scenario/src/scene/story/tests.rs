@@ -139,6 +139,8 @@ fn mistakes_in_a_goal_are_named() {
         ("pause: true,", "solution: a", "can't have \"pause\""),
         ("", "solution: a, hints: [{text: H}]", "a hint needs"),
         ("", "solution: a, wrong: [{run: b, reply: No such}]", "0 of the replies begin"),
+        ("", "solution: a, failed: [{text: F}]", "only a task can have"),
+        ("", "solution: a, unheard: x", "one of hints, success,"),
         ("listing: a.yaml,", "solution: a", "one of the \"files\""),
     ] {
         let error = Scene::parse(&file(stage, goal)).unwrap_err().to_string();
