@@ -1,5 +1,12 @@
 // @ts-check
 // What programs can require: the built-in modules and the npm packages. package.json pins the versions.
+//
+// To add a module or package:
+// 1. For a package, run `npm install -E NAME` in this folder. List it in this file.
+// 2. Add a program to tests/nodejs/programs/, and record it with Node.js 20: `node tests/nodejs/real-node.mjs NAME`.
+// 3. Run `ORRERY_FULL=1 cargo test -p cluster --test it node_programs`.
+//
+// Changing a bundle changes simulated CPU time, and so the timing of saved runs.
 
 /** Built-in modules that are implemented in src/builtins/NAME.js. */
 export const OWN_BUILTINS = `
