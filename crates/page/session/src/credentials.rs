@@ -1,4 +1,12 @@
 //! Finds the likely credentials in files, logs and output.
+//!
+//! The search can miss a credential:
+//! - A value that never reaches a Secret is recognized only by its name or syntax.
+//! - A value that a command changes on its way to a Secret is recognized only in base64, or if it's
+//!   long and only has text added around it.
+//! - A run or a branch that isn't open has no cluster, so only its text is read. That misses what a
+//!   program or a downloaded chart writes to a Secret.
+//! - Only the recent output of commands is searched, and the prose of a lesson isn't.
 
 mod facts;
 pub(crate) mod finder;
