@@ -2,7 +2,7 @@
 //!
 //! The screen isn't stored. It's derived from the address and the activity, so it's the same after
 //! Back, Forward, a reload or a crash. A control changes it by making a [`Request`], which
-//! [`crate::app::navigation`] carries out.
+//! `crate::app::navigation` carries out.
 
 #[cfg(test)]
 mod tests;

@@ -1,7 +1,7 @@
 //! The manifest: the YAML of an object, linked to the diagram's shapes in both directions.
 //!
 //! It's a section of Details. An embedded figure has no Details, and shows it beside the diagram.
-//! All of it is [deferred](crate::platform::deferred), so it brings its own style sheet and interface text.
+//! All of it is [deferred], so it brings its own style sheet and interface text.
 
 i18n::catalog!("..", "web-manifest");
 

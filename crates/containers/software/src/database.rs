@@ -2,7 +2,7 @@
 //! PersistentVolume.
 //!
 //! Known deviations:
-//! - Every change is written to disk immediately. A table or key store is limited to [`BYTES_MAX`]
+//! - Every change is written to disk immediately. A table or key store is limited to `BYTES_MAX`
 //!   bytes.
 //! - PostgreSQL replicas don't replicate. Redis replicas forward every command to their primary.
 

@@ -127,7 +127,7 @@ impl DataDir {
         Ok(())
     }
 
-    /// Like [`DataDir::populate`], for the image's own directory, which its server can always write to.
+    /// Like `DataDir::populate`, for the image's own directory, which its server can always write to.
     pub fn populate_in_image(&self, files: &mut Files<'_>) -> Result<(), Why> {
         let user = std::mem::replace(&mut files.user, User::ROOT);
         let read_only = std::mem::replace(&mut files.read_only, false);

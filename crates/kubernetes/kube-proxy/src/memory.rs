@@ -15,7 +15,7 @@ pub struct ConntrackState {
 }
 
 impl ConntrackState {
-    /// Combines the state with the rules of `proxy` at `now`, as [`network::request`] needs.
+    /// Combines the state with the rules of `proxy` at `now`, as [`network::request()`] needs.
     pub fn with_proxy<'a>(&'a mut self, proxy: &'a Proxy, now: Instant) -> DataPlane<'a> {
         DataPlane { proxy, now, conntrack: self }
     }

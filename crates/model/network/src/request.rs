@@ -182,7 +182,7 @@ pub trait Environment {
     }
 
     /// Returns whether the API server listens on `place`. The caller handles such requests: see
-    /// [`Step::Asks`].
+    /// [`Step::Asks`](crate::journey::Step::Asks).
     fn is_api_server(&self, place: &Place) -> bool {
         let _ = place;
         false

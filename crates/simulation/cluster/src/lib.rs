@@ -87,6 +87,36 @@ use watches::Route;
 
 /// A whole cluster at one point in virtual time. A clone serves as a checkpoint and shares
 /// unchanged objects.
+///
+/// To add state, put it in the struct of its concern, such as `Nodes` or `Traffic`. Only what
+/// coordinates several of them is a method of `Cluster`.
+///
+/// # Examples
+///
+/// ```
+/// use base::Duration;
+/// use cluster::{Cluster, Command, Config};
+///
+/// // Commands are the only input, and time passes only when the caller runs the cluster.
+/// let mut cluster = Cluster::new(Config::default());
+/// let create = "kubectl create deployment web --image=nginx --replicas=3";
+/// cluster.command(Command::Terminal(create.into()));
+/// cluster.run_for(Duration::secs(60));
+/// assert_eq!(cluster.pods_running(), 3);
+///
+/// // A clone is a fork, which doesn't affect the original.
+/// let mut fork = cluster.clone();
+/// fork.command(Command::Terminal("kubectl scale deployment web --replicas=5".into()));
+/// fork.run_for(Duration::secs(60));
+/// assert_eq!(fork.pods_running(), 5);
+/// assert_eq!(cluster.pods_running(), 3);
+///
+/// // The same configuration and log give the same writes at the same times.
+/// let mut replay = Cluster::new(Config::default());
+/// replay.replay(fork.log());
+/// replay.run_until(fork.now());
+/// assert_eq!(replay.trace_hash(), fork.trace_hash());
+/// ```
 #[derive(Clone)]
 pub struct Cluster {
     config: Config,

@@ -337,7 +337,7 @@ fn encode(fields: &[u8]) -> String {
 }
 
 /// Parses a fragment, with or without the `#`. For any input, the work is bounded by
-/// [`LINK_CHARS_MAX`] and [`UNPACKED_BYTES_MAX`].
+/// `LINK_CHARS_MAX` and `UNPACKED_BYTES_MAX`.
 pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     let text = text.trim();
     let (_, text) = protocol::Mode::split(text.strip_prefix('#').unwrap_or(text));

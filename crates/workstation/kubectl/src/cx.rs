@@ -420,7 +420,7 @@ impl<'a> Cx<'a> {
         self.get(&resource::path(kind, namespace, name)?)
     }
 
-    /// Lists at most [`OBJECTS_MAX`] objects of a kind. An empty namespace means all namespaces.
+    /// Lists at most `OBJECTS_MAX` objects of a kind. An empty namespace means all namespaces.
     pub fn list(
         &mut self,
         kind: &KindInfo,

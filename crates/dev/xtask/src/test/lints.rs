@@ -1,4 +1,4 @@
-//! The test steps that lint Rust code, its dependencies and the GitHub workflows.
+//! The test steps that lint Rust code, its documentation, its dependencies and the GitHub workflows.
 
 use anyhow::Result;
 
@@ -48,6 +48,19 @@ pub fn clippy(options: &Options) -> Result<()> {
     for selection in selections {
         let mut cargo = options.cargo(&["clippy", "--keep-going"]);
         process::run(cargo.args(selection).args(["--", "-D", "warnings"]))?;
+    }
+    Ok(())
+}
+
+/// Builds the API documentation of every package, and fails on a warning such as a broken link.
+pub fn rustdoc(options: &Options) -> Result<()> {
+    // Selecting an example turns on the dev-dependencies' features, so Cargo reuses the dependencies
+    // that Clippy has checked.
+    let workspace = [native::WORKSPACE, &["--lib", "--bins", "--example=cases"]].concat();
+
+    for selection in [workspace, vec!["--package", WASM_SPLIT]] {
+        let mut cargo = options.cargo(&["doc", "--no-deps", "--keep-going"]);
+        process::run(cargo.args(selection).env("RUSTDOCFLAGS", "-D warnings"))?;
     }
     Ok(())
 }

@@ -41,6 +41,7 @@ const NATIVE: &[Suite] = &[Suite::Quick, Suite::Short, Suite::Changed, Suite::Fu
 const PLAY: &[Suite] = &[Suite::Short, Suite::Rest, Suite::Changed];
 const BROWSER: &[Suite] = &[Suite::Short, Suite::Rest, Suite::Changed, Suite::Full];
 const REST: &[Suite] = &[Suite::Rest, Suite::Changed, Suite::Full];
+const BEFORE_PUSH: &[Suite] = &[Suite::Rest, Suite::Full];
 const FULL: &[Suite] = &[Suite::Full];
 
 /// Cheap checks come first. Every step after `play` and `build` needs the page to compile.
@@ -51,6 +52,7 @@ const STEPS: &[Step] = &[
     Step { name: "workflows", suites: REST, run: |_, report| lints::workflows(report) },
     Step { name: "deny", suites: FULL, run: |_, _| lints::deny() },
     Step { name: "clippy", suites: LINTS, run: |options, _| lints::clippy(options) },
+    Step { name: "doc", suites: BEFORE_PUSH, run: |options, _| lints::rustdoc(options) },
     Step { name: "native", suites: NATIVE, run: rust::native },
     Step { name: "cases", suites: REST, run: rust::recorded_cases },
     Step { name: "clients", suites: REST, run: |_, report| node::clients(report) },
@@ -248,7 +250,7 @@ impl Step {
             "tidy" => true,
             "lint" => scope.scripts,
             "workflows" => scope.workflows,
-            "fmt" | "deny" | "clippy" => !scope.packages.is_empty(),
+            "fmt" | "deny" | "clippy" | "doc" => !scope.packages.is_empty(),
             "native" => !scope.packages.is_empty() || !scope.system_tests.is_empty(),
             "cases" => scope.packages.contains("cases"),
             "clients" => scope.clients,
@@ -290,7 +292,8 @@ mod tests {
         let options = parse("").unwrap();
         assert_eq!(
             options.omitted_steps().join(" "),
-            "fmt tidy lint workflows deny clippy cases clients build wasm size engines package trunk"
+            "fmt tidy lint workflows deny clippy doc cases clients build wasm size engines \
+             package trunk"
         );
         assert!(parse("--full").unwrap().omitted_steps().is_empty());
     }
@@ -299,7 +302,7 @@ mod tests {
     fn the_rest_has_what_the_default_run_leaves_out() {
         check(
             "--rest",
-            "fmt tidy lint workflows clippy cases clients play wasm browser",
+            "fmt tidy lint workflows clippy doc cases clients play wasm browser",
             Mode::Play,
         );
 
@@ -318,7 +321,7 @@ mod tests {
 
     #[test]
     fn the_full_run_tests_the_release_build() {
-        let steps = "fmt tidy lint workflows deny clippy native cases clients build wasm size \
+        let steps = "fmt tidy lint workflows deny clippy doc native cases clients build wasm size \
                      browser engines package trunk";
         check("--full", steps, Mode::Release);
     }

@@ -141,7 +141,7 @@ impl<'a> Control<'a> {
 }
 
 impl Painter {
-    /// Draws controls that are visible only while their figure has the class [`ASKED`].
+    /// Draws controls that are visible only while their figure has the class `ASKED`.
     pub fn on_demand(&mut self, draw: impl FnOnce(&mut Painter)) {
         let first = self.shapes.len();
         draw(self);

@@ -13,7 +13,7 @@ use client::{Cx, Delta, Enqueue, Plan, Reconcile, Reconciled};
 use super::{ATTACH_DURATION, Driver};
 use crate::provisioning::Work;
 
-/// The attacher. Its keys are attachments, and volumes under the namespace [`VOLUME`].
+/// The attacher. Its keys are attachments, and volumes under the namespace `VOLUME`.
 #[derive(Clone, Default)]
 pub struct CsiAttacher {
     attaching: Work,
