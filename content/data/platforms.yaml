@@ -1,4 +1,5 @@
 # Platform presets, which `cluster: {platform: NAME}`, New cluster and the cluster tools select.
+# A new one also goes in `PLATFORMS` in web/src/places/my_cluster/new_cluster.rs, and in web/site/lesson.schema.json.
 #
 # name          The default cluster name, which replaces {name} below.
 # context       The kubeconfig context. `cluster` and `user` name its entries, and default to the same.

@@ -6,6 +6,12 @@
 //!
 //! A file that the user takes out of one link stays out of every later link and shared file. Other
 //! exports can't do without it, so they ask.
+//!
+//! Three things don't pass the gate: the open file that the editor's script downloads, an embedded
+//! figure's `link()`, and a SCORM package's saved progress.
+//!
+//! A new format needs a variant of [`Export`]. `session` then doesn't compile until its review, its
+//! lock and the test of locked exports handle that variant.
 
 pub mod clipboard;
 mod dialog;

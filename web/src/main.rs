@@ -19,6 +19,18 @@
 //! - [`figure`]: the smaller root for a diagram that is embedded in an article.
 //!
 //! When two places need the same thing, move it down, or let `app` pass it to both.
+//!
+//! Only two modules know a little about Kubernetes, which `tidy` can't see: the fault menu predicts the
+//! effects of faults in nodes and components, and the first visit's tour builds two kubectl commands.
+//!
+//! To add a panel:
+//! 1. Add its messages to `Command` and `Message` in `protocol`, and answer them in `session`, from
+//!    `Host::execute`.
+//! 2. Put its state in [`page`], and route its messages in `page/messages.rs`.
+//! 3. Put its component in [`places`] or [`activities`], and render it through `deferred::panel` in
+//!    `app/tabs.rs` or `app/panes.rs`. A new tab also goes in `page/layout.rs` and
+//!    `widgets/tab_bar.rs`.
+//! 4. List it in `places/more/find/commands.rs`, so that Find offers it.
 
 mod activities;
 mod app;

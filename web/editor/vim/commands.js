@@ -1,5 +1,7 @@
 // @ts-check
 // The Ex commands.
+//
+// A new command or option needs a case in `tests/tools/vim/cases.mjs`, and a run of `record.mjs` beside it.
 import { Vim } from "@replit/codemirror-vim";
 import { Unsupported, VimError } from "./errors.js";
 import { retab, shiftLines } from "./indent.js";

@@ -2,6 +2,10 @@
 //!
 //! The loader describes its still in the global `orreryStill`, and keeps it on top until the page
 //! sets `isDrawn` there. The reader can go to other stills meanwhile.
+//!
+//! The loader then passes on the order of the still's objects, removes the still and presses the queued
+//! handle. The diagram keeps the still's layout until the next step or resize. Where that would make
+//! its text smaller than 12 pixels and no tap is queued, the still fades into the screen's own layout.
 
 use diagram::Size;
 use i18n::t;

@@ -9,6 +9,8 @@
 //! - Edits to a recalled command are forgotten when a line is entered.
 //! - Escape acts as Alt only for a key that then has an effect. Any other key is typed.
 //! - Alt-W does what Ctrl-W does, because most browsers keep that key. Ctrl-Z also undoes.
+//!
+//! The page expands `!!` before it sends a line, so a log never depends on the history.
 
 mod expansion;
 mod history;

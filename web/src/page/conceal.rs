@@ -1,5 +1,9 @@
 //! Takes what the activity doesn't allow out of the diagrams and panels, before they reach any
 //! component. The page keeps the originals, so the explanations appear as soon as a step is solved.
+//!
+//! Some components check the activity for themselves: an object's page in Details, the editor's notes,
+//! the summary, the Follow buttons and the links on values. The manifest asks the worker to leave out
+//! its causes.
 
 use std::rc::Rc;
 

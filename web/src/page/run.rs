@@ -1,4 +1,6 @@
 //! The state that belongs to one run, and how another run replaces it.
+//!
+//! The terminal's output and the editor's view are kept outside this state.
 
 use std::rc::Rc;
 

@@ -1,4 +1,7 @@
 //! Reads and writes the browser's address and history.
+//!
+//! Once the page has started, nothing else changes them. The exception is an embedded figure, whose
+//! script replaces its frame's address when the article loads another cluster.
 
 use std::cell::RefCell;
 

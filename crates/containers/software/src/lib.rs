@@ -4,6 +4,8 @@
 //! A [`behavior::Behavior`] comes from an image's description. Given an [`invocation::Line`], it
 //! becomes a [`server::Server`], a script or a task. [`config`] applies a server's configuration files.
 //! Nothing here knows about containers or Pods: `runtime` supplies the files, the log and the network.
+//!
+//! Register a new program in the `resolve` module of `runtime`.
 
 pub mod assumption;
 pub mod behavior;

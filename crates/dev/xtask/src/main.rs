@@ -99,7 +99,7 @@ const COMMANDS: &[Command] = &[
                 "--changed[=COMMIT]",
                 "lint and test what has changed since COMMIT (default: the last pushed commit)",
             ),
-            ("--only STEP,…", "run only these steps; docs/development/contributing.md lists them"),
+            ("--only STEP,…", "run only these steps; docs/development/testing.md lists them"),
             ("--skip STEP,…", "leave out these steps"),
             ("--fail-fast", "stop after the first step that fails"),
             ("--recordings DIR", "the folder with the recordings of a real cluster"),
@@ -130,7 +130,7 @@ const COMMANDS: &[Command] = &[
             ("--json", "print one line of JSON per result"),
             (
                 "--against COMMIT",
-                "compare with a commit; docs/development/contributing.md lists the further options",
+                "compare with a commit; docs/development/benchmarks.md lists the further options",
             ),
             ("--page [NAME…]", "run the page's benchmarks on the existing dist/"),
         ],

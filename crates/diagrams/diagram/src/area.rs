@@ -1,4 +1,7 @@
 //! Rectangles, and the ways in which layouts divide them.
+//!
+//! Layouts use no containers such as rows and columns. An area already splits space in one line, and
+//! most of a layout chooses what to show, so containers would shorten it very little.
 
 /// A point in a scene, as x and y.
 pub type Point = (f64, f64);

@@ -8,6 +8,9 @@
 //! An object has one list of [unread inputs](api::unread), and one of [fields](field_support). A newer
 //! list replaces the older one. Where the Pods of a workload have different lists, one that is part of
 //! another isn't shown.
+//!
+//! An assumption is stored as a message, so a list of unread inputs is recognized by its first words,
+//! and compared with another word by word.
 
 use std::sync::Arc;
 

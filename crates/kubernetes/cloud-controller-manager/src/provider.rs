@@ -1,4 +1,6 @@
 //! The cloud providers. Each has a module that implements [`Model`].
+//!
+//! Add a new one to `Provider::ALL` and `Provider::model`.
 
 pub mod aws;
 pub mod digitalocean;

@@ -2,6 +2,10 @@
 //!
 //! The shell passes those of its own commands to [`Host::report`](crate::Host::report). kubectl, Docker
 //! and the other programs of a host use the same types. Nothing in a run depends on a report.
+//!
+//! Report a gap in the simulator with [`ErrorKind::NotSimulated`] or [`ErrorKind::GapNote`], and a
+//! download that can't be made with [`ErrorKind::DownloadNote`], so that no caller has to read the
+//! text.
 
 use api::evidence::{Detail, FileError};
 use base::Str;

@@ -2,6 +2,9 @@
 //!
 //! Markdown reaches the page as a tree of [`TextNode`]s and never as HTML, so it can't run a
 //! script or load anything by itself.
+//!
+//! Whatever does reach a browser as markup escapes all text: the diagrams, the resilience test's report
+//! and the guide's pages. The Browser tab shows a simulated server's HTML in a sandboxed frame.
 
 use serde::{Deserialize, Serialize};
 

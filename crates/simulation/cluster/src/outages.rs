@@ -1,5 +1,7 @@
 //! Reports which components don't work, and what they have logged. While the API server is
 //! down, no object shows that.
+//!
+//! A static Pod's error is found by its name among the kubelet's errors, which are only text.
 
 use apiserver::http::Response;
 use base::Str;

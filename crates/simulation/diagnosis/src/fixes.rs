@@ -1,5 +1,8 @@
 //! Offers commands that repair an object. Each was run on a fork of the cluster, where it removed
 //! the symptom and caused no new problem.
+//!
+//! A built-in scene's frames wait only for the trials whose goal is `Healthy`. A test in `session` runs
+//! the other trials, so the scene offers those repairs only while it follows its script.
 
 mod candidates;
 mod goals;

@@ -1,5 +1,9 @@
 //! Decides whether an object is healthy. That takes positive evidence, so the lack of a rule for a
 //! fault never reads as "no problem". Without that evidence, the answer states the symptom.
+//!
+//! Programs report nothing but text, so their logs and the failed commands are searched for errors and
+//! for objects' names. Two kinds of log lines are skipped: a server's entry about a refused request,
+//! and the notice that a program isn't run. The module that writes such a line also recognizes it.
 
 use api::core::v1::{Event, Node, Pod, Service};
 use api::evidence::Topic;

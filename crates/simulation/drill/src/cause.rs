@@ -1,4 +1,6 @@
 //! Why a drill failed: the field to blame, and the explanation.
+//!
+//! These are the only causes outside `diagnosis`, because they explain what a drill measures.
 
 use i18n::t;
 

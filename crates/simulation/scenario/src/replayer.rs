@@ -2,6 +2,9 @@
 //!
 //! Links, run files, crash reports, stored runs and submissions all become a [`Share`], and every
 //! host runs a share's commands through a [`Replayer`].
+//!
+//! Trace hashes are comparable only within a version. Grading alone may change a log's times: it
+//! shortens the pauses of a run that lasts more than a day, and a retry adds pauses.
 
 use std::borrow::Cow;
 

@@ -2,6 +2,13 @@
 //!
 //! The terminal [records](crate::workstation::InvocationLog) one for each command that runs.
 //! [`Invocation::all_in`] reads those of a line that hasn't run.
+//!
+//! The typed line is still read in these cases:
+//! - For a `ran` check with shell syntax, for a command from an earlier release, and to tell whether a
+//!   scene's command ever ends.
+//! - To shorten an action's label, and to mask a Secret's values in it.
+//! - By the credential check, because an export also has the commands that never ran.
+//! - To find the commands in the prose of a lesson or a course, and in a lesson's solution.
 
 use api::KindInfo;
 use base::path::base_name;

@@ -2,6 +2,9 @@
 //!
 //! To add a program, write its module and add a row to `PROGRAMS`. The shell's own tools, such as
 //! `grep`, are in the `shell` crate.
+//!
+//! A new program also needs a class in `cluster`'s test `node_shell`, which says what it does on a
+//! node. The hints for programs that the terminal lacks are in `content/data/elsewhere.txt`.
 
 mod builtins;
 mod cluster_tools;

@@ -1,4 +1,6 @@
 //! Recognizes output that is a table, whose rows must not wrap.
+//!
+//! Output doesn't say which stream it came from, and saved output has no reports, so its text decides.
 
 use super::Piece;
 

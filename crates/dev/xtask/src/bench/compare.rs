@@ -30,7 +30,7 @@ pub fn run(against: &str, options: &Options) -> Result<()> {
         .collect();
     ensure!(
         !platforms.is_empty(),
-        "these options select no benchmark; see docs/development/contributing.md"
+        "these options select no benchmark; see docs/development/benchmarks.md"
     );
 
     let mut commit = Commit::resolve(against)?;

@@ -1,5 +1,12 @@
 //! Renders what the site shows without the simulator, by running `web/tools/stills.js` on the worker
 //! that has just been built.
+//!
+//! The script writes these files:
+//! - `guide/`: the guide's pages with their stills inline, and each story's `link.HASH.txt`.
+//! - `stills/stories.HASH.json`: the end of each story's link, for the start script.
+//! - `stills/NAME.wide.HASH.json` and `stills/NAME.narrow.HASH.json`: a scene until its cluster runs.
+//! - `stills/lesson-NAME.HASH.json`: a lesson's steps, up to the first that depends on the variant.
+//! - `embed/still/`: the images of embedded figures. Only a release has those of diagrams and lessons.
 
 use std::path::Path;
 

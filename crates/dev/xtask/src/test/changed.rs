@@ -62,6 +62,10 @@ const CLIENT_FILES: &[&str] = &["tests/clients/", "tests/tools/"];
 const NATIVE_FIXTURES: &[&str] =
     &["tests/scenarios/", "tests/k8s-docs/", "tests/nodejs/", "tests/conformance/"];
 
+/// The manual, which affects only the tests that name one of its files.
+const DOCUMENTS: &[&str] =
+    &["docs/", "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md"];
+
 const SCRIPT_SUFFIXES: &[&str] = &[".js", ".mjs", ".cjs", ".ts", ".json"];
 
 /// How far a change to a package is followed.
@@ -194,7 +198,7 @@ impl Checkout {
         } else if is_in(&[".github/"]) {
             scope.workflows = true;
         } else {
-            return is_in(&["docs/", "README.md", "ARCHITECTURE.md"]);
+            return is_in(DOCUMENTS);
         }
         true
     }

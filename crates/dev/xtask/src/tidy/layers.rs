@@ -1,4 +1,12 @@
 //! Checks that dependencies between crates follow the architecture's layers and folders.
+//!
+//! The check sees only Cargo's dependencies. These crates also use files from higher up when they're
+//! compiled, and so do some tests:
+//! - `diagram` and `drill` include style sheets from `web/styles/`, so that an exported picture or
+//!   report looks like the page.
+//! - `guest-native` embeds the Node.js API in `web/nodejs/`, which the page uses too.
+//! - `authoring` includes the SCORM scripts in `crates/orrery/src/lesson/`.
+//! - `version` hashes the sources of the whole product.
 
 use std::path::Path;
 

@@ -1,4 +1,7 @@
 //! Rules for Rust source files: required headers, and APIs that simulator crates must not use.
+//!
+//! One exception to the ban on I/O is that a native debug build reads `content/` from the checkout,
+//! once per file. `crates/support/assets/content_source.rs` gives the reason.
 
 use super::Problem;
 use super::layers::{LAYER_OF_HOSTS, layer_of};

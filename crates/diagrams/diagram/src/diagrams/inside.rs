@@ -1,6 +1,9 @@
 //! The layouts that show one decision of a component, and the frame around each.
 //!
 //! A layout starts with [`Frame::new`], fills [`Frame::body`], and ends with [`Frame::finish`].
+//!
+//! It orders the animation with `Scene::at_step`. An object stays visible throughout, so only what the
+//! decision produces uses `Scene::result_at_step`.
 
 pub mod api_server;
 pub mod cloud;

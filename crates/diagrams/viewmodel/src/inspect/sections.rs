@@ -1,6 +1,15 @@
 //! The inspector's summary sections for each kind.
 //!
 //! Row names are fixed keys. [`Fact::label`] translates them for display.
+//!
+//! To add a row, which needs no code in the page:
+//! 1. Add `fact("Restart policy", value)` to the kind's function, or `linked` if the value names
+//!    another object.
+//! 2. Translate the name in [`Fact::label`], unless it's the same in every language.
+//! 3. Name its field in the `*` row of `session`'s `observe/values/columns.txt`, as in
+//!    `RESTART-POLICY=spec.restartPolicy`, or write `-` if no field holds the value. A `linked` row and
+//!    one of kubectl's columns need no entry.
+//! 4. Add a `check` to `session`'s `tests/values.rs`, because nothing else notices a forgotten step.
 
 use api::Object;
 use api::apps::v1::{Deployment, ReplicaSet};

@@ -1,5 +1,8 @@
 //! The rule that all diagrams of objects share: if the subject or anything drawn has a problem, the
 //! summary is that problem. An empty diagram has the problem that an object of its kind is missing.
+//!
+//! A component's diagram is exempt, because it shows what that component knows. Only what the latest
+//! action has cost comes before a problem.
 
 use api::Object;
 use api::core::v1::Pod;

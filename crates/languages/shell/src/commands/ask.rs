@@ -2,6 +2,9 @@
 //!
 //! A command that has to wait gets a [`Step`] as an error, and returns it. It then runs again from
 //! its start, and finds the answer.
+//!
+//! A command asks only after a logged input has said that a user is there, so scripts and earlier logs
+//! never wait.
 
 use base::BTreeMap;
 

@@ -1,4 +1,6 @@
 //! The tools in every image that has a userland, and their options.
+//!
+//! A tool can also be a script, `content/bin/NAME.sh`, which needs no row here.
 
 use super::*;
 use crate::tools::{HEAD_OPTIONS, TAIL_OPTIONS};

@@ -2,6 +2,9 @@
 //!
 //! A command reads a file under its name. But the editor's Apply logs only a text, which may be a
 //! whole folder's, a scenario file becomes the run's origin, and any file can be pasted.
+//!
+//! Saved runs have only that text, so recording the names would add a second mechanism without
+//! replacing this one.
 
 use api::Json;
 use api::json::text_at;

@@ -5,6 +5,11 @@
 //!
 //! The user's choices are applied here too, so that a link and its file get the same contents. So is
 //! a lesson's [`lock`].
+//!
+//! The review looks for the values that were written to Secrets, and for credentials that a name or a
+//! syntax gives away. It never reads markup: a picture or a report comes with the values that it was
+//! written from. It replays nothing, so without a cluster it warns about each command whose values it
+//! can't tell.
 
 pub(crate) mod notes;
 #[cfg(test)]

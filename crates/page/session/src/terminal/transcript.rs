@@ -1,6 +1,9 @@
 //! Fills the terminal with the commands of a link or a shared file, and with what their replay printed.
 //!
 //! Only the log's commands are listed. Those of a scenario's timeline would give an incident away.
+//!
+//! A link doesn't store output, which would make it many times longer and keep the contents of a file
+//! that the sender took out.
 
 #[cfg(test)]
 mod tests;

@@ -7,6 +7,10 @@
 //! | `ORACLE_STATES=1000` | Sets the number of states of each cluster |
 //! | `ORACLE_DIAGRAMS=pod,job` | Opens only the diagrams with these names. The operations stay the same. The inspector opens with `cluster` |
 //! | `ORACLE_LOG=1` | Prints each operation, its output and each new summary, with `--nocapture` |
+//!
+//! The oracle doesn't check the causes below a summary or a title, and it tries no fixes. Some diagrams
+//! are redrawn at intervals of up to a second, so a statement counts as false only if it's still false
+//! on a paused page. `tours.rs` has fixed sequences for states that few seeds reach.
 
 mod agreement;
 pub(crate) mod api_objects;

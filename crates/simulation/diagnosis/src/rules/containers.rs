@@ -1,4 +1,7 @@
 //! Findings about a container that doesn't start, exits or fails a probe.
+//!
+//! An injected crash is read from the fault log. The kubelet doesn't decide that exit, so it has no
+//! evidence to record.
 
 use api::Object;
 use api::core::v1::{Container, ContainerStatus, Pod, Probe};

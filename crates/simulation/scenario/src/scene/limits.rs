@@ -1,5 +1,8 @@
 //! The limits on what a scene may do. Anyone may have written it, and a worker can do nothing else
 //! while it measures one. `docs/reference/limits.md` states these numbers.
+//!
+//! A cluster that exceeds them is discarded, so no run depends on the meter. A scene's commands also
+//! get no downloads, no editor and no files but those in the scene file.
 
 use base::meter::{self, Usage};
 

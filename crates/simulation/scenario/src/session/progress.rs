@@ -39,7 +39,8 @@ pub struct LessonProgress {
     pub help: Vec<HelpUsed>,
     /// What Skip ran and replaced. Submissions have it, but share links don't.
     pub skip_record: SkipRecord,
-    /// The releases in which the run's commands were entered.
+    /// The releases in which the run's commands were entered. They're here even outside a lesson, because
+    /// `Share` can't gain a field without breaking the programs that build one.
     pub releases: Releases,
     /// Whether the other fields are absent, as in a playground's run or a link for other people.
     pub has_only_releases: bool,

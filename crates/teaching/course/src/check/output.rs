@@ -2,6 +2,9 @@
 //!
 //! This is the only part of the check that interprets error messages. A course's command can run its
 //! author's own scripts and programs, which return nothing but text and an exit code.
+//!
+//! Two kinds of gaps in the simulator have no report either: those stored in logs, Events and
+//! conditions, and a Unicode class that Go patterns lack.
 
 /// By convention, a message about a gap in the simulator has one of these phrases. Nothing else marks
 /// one that is stored in a log, an Event or a condition.

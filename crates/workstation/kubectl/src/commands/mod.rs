@@ -1,4 +1,7 @@
 //! The command table and dispatch. Each command has its own module.
+//!
+//! A command that writes also goes in `tests/tour-writes.md`, which compares its requests with the real
+//! kubectl's. A flag that isn't simulated goes in `unsupported/gaps.txt`.
 
 pub(crate) mod apply;
 mod auth;
