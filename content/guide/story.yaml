@@ -415,6 +415,7 @@ scene:
         - history: {event: Deleted, kind: Pod, selector: app=shop}
         - history: {event: Added, kind: Pod, selector: app=shop}
         - *threeReady
+        - *onlyThreePods
         hints:
         - when: {expect: {kind: Deployment, metadata: {name: shop}, spec: {replicas: {$not: 3}}}}
           text: Changing the number isn't beating Kubernetes. It's changing your mind. Put it back to three, and use a trash can.

@@ -114,11 +114,11 @@ scene:
       - run: kubectl delete pod web-7fc464ccb8-pcxtx
         reply: You replaced the whole Pod
       - run: |-
-          kubectl patch secret db -p '{"stringData":{"password":"other"}}'
+          kubectl patch secret db -p '{"stringData":{"password":"change-me"}}'
         reply: The Secret already had
       - run:
         - |-
-          kubectl patch secret db -p '{"stringData":{"password":"other"}}'
+          kubectl patch secret db -p '{"stringData":{"password":"change-me"}}'
         - kubectl exec web-7fc464ccb8-pcxtx -c web -- sh -c 'kill 1'
         - |-
           kubectl patch secret db -p '{"stringData":{"password":"n3w-pass"}}'

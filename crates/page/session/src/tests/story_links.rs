@@ -69,7 +69,8 @@ fn a_replay_link_plays_from_its_stage_to_the_same_counts() {
 
     viewer.pass(1_000.0);
     assert!((opening + 500_000..opening + 1_500_000).contains(&viewer.at), "{}", viewer.at);
-    assert!(viewer.look.is_some() && viewer.pods().is_empty());
+    assert!(viewer.look.is_some());
+    assert_eq!(viewer.pods(), ["pod/default/client"]);
 
     viewer.until("the replay reaches the present", |page| page.look.is_none());
     assert!(viewer.host.state.timeline.is_playing());

@@ -158,7 +158,7 @@ fn navigation_bar(navigation: &TaskNavigation, exam: &Exam, missed: Vec<usize>, 
     html! {
         <div class="exam-bar">
             <nav class="breadcrumb" aria-label={t!("web-header-breadcrumb")}>
-                { link(t!("web-course-tab-lessons"), &navigation.learn) }
+                { link(t!("web-course-tab-path"), &navigation.learn) }
                 if saved_exam::is_retry() {
                     { link(t!("web-exam-results"), &navigation.results.reform(|()| saved_exam::close_retry())) }
                 }

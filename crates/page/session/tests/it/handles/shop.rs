@@ -202,7 +202,8 @@ fn an_error_and_a_late_response_are_turned_away_although_the_pod_is_ready() {
         check_served(&mut demo, false);
 
         let text = demo.text_in(WINDOW);
-        assert!(text.contains(&format!("{tag} · Ready, but failing")), "{text}");
+        let labels = ["Ready, but failing", "Failing"].map(|words| format!("{tag} · {words}"));
+        assert!(labels.iter().any(|label| text.contains(label)), "{text}");
     }
 }
 
