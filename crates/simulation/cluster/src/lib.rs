@@ -80,7 +80,7 @@ pub use terminal::workstation::{
     InvocationLog, InvocationRecord, ProblemsFormat, RunningSession, TerminalOutput,
     executable_placeholder, is_executable_placeholder,
 };
-pub use traffic::{RequestId, RequestOutcome, RequestRecord, Tally, trace_text};
+pub use traffic::{RequestFailure, RequestId, RequestOutcome, RequestRecord, Tally, trace_text};
 
 use engine::Event;
 use watches::Route;

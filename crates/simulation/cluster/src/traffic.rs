@@ -43,7 +43,7 @@ pub(crate) use clients::Client;
 pub use clients::RequestId;
 pub(crate) use exchanges::{ExchangeEvent, ExchangeId, Side, Socket};
 pub(crate) use records::PodEvents;
-pub use records::{RequestOutcome, RequestRecord};
+pub use records::{RequestFailure, RequestOutcome, RequestRecord};
 pub(crate) use system_pods::SystemPod;
 pub use trace::text as trace_text;
 

@@ -50,6 +50,17 @@ pub enum Flow {
     Served,
 }
 
+/// How a request has failed at a Pod.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Failure {
+    /// Nothing listens on its port.
+    Refused,
+    /// The response came too late.
+    Late,
+    /// The response was a server error, or the connection was reset.
+    Error,
+}
+
 /// The cluster's requests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Strip {
@@ -68,8 +79,8 @@ pub struct Pod {
     pub suffix: String,
     /// The image's tag. Empty for a Pod that the Service doesn't select.
     pub version: String,
-    /// Whether the last request that arrived got no response in time, or a server error.
-    pub is_failing_requests: bool,
+    /// How the last request that arrived has failed, if it has.
+    pub failure: Option<Failure>,
     /// The file that it shows, unless that is on a PVC.
     pub file: Option<File>,
     /// The PVCs that it uses.

@@ -40,11 +40,27 @@ pub struct RequestOutcome {
     pub routed_to: Option<IpAddr>,
     /// Whether the request reached that address.
     pub has_arrived: bool,
-    /// Whether it got no response in time, or a server error.
-    pub has_failed: bool,
+    /// Why it wasn't served, if it wasn't.
+    pub failure: Option<RequestFailure>,
+}
+
+/// Why a request wasn't served.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RequestFailure {
+    /// The connection was refused.
+    Refused,
+    /// The client connected, and gave up waiting for the response.
+    Late,
+    /// It got a server error, or failed in any other way.
+    Other,
 }
 
 impl RequestOutcome {
+    /// Returns whether the request got no response in time, or a server error.
+    pub fn has_failed(&self) -> bool {
+        self.failure.is_some()
+    }
+
     fn of(at: Instant, from: Option<(Str, Str)>, trace: &Trace) -> RequestOutcome {
         // A request that meets no rules, as on its way to a node without power, has no such hop.
         let sent_to = trace.sent_to().or(match trace.outcome {
@@ -68,9 +84,14 @@ impl RequestOutcome {
 
         // A server error is a failure, because that is how a proxy reports an outage.
         let is_server_error = trace.http().is_some_and(|response| response.status >= 500);
-        let has_failed = is_server_error || !matches!(trace.outcome, Outcome::Answered(_));
+        let failure = match trace.outcome {
+            Outcome::Answered(_) if !is_server_error => None,
+            Outcome::Refused(_) => Some(RequestFailure::Refused),
+            Outcome::AnswerTimeout(_) => Some(RequestFailure::Late),
+            _ => Some(RequestFailure::Other),
+        };
         let routed_to = destination.map(|address| address.ip());
-        RequestOutcome { at, from, sent_to, routed_to, has_arrived, has_failed }
+        RequestOutcome { at, from, sent_to, routed_to, has_arrived, failure }
     }
 }
 
@@ -105,7 +126,7 @@ impl RequestLog {
     pub fn count(&mut self, at: Instant, from: Option<(Str, Str)>, trace: &Trace) {
         let outcome = RequestOutcome::of(at, from, trace);
         self.total += 1;
-        self.total_failed += u64::from(outcome.has_failed);
+        self.total_failed += u64::from(outcome.has_failed());
 
         if self.outcomes.len() == OUTCOMES_MAX {
             self.outcomes.pop_front();

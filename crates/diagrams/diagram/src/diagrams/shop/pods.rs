@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::model::shop::{self, Part, VERSIONS};
+use protocol::model::shop::{self, Failure, Part, VERSIONS};
 use protocol::{Item, Kind, Overflow, StatusIcon};
 
 use super::{Shop, files, part};
@@ -246,13 +246,16 @@ impl<'a> Status<'a> {
 
     fn of(shop: &Shop<'_>, item: &'a Item, model: &shop::Pod) -> Status<'a> {
         let icon = item.state.mark;
-        if icon == StatusIcon::Ready && model.is_failing_requests {
-            let long = if shop.has_names {
-                t!("shop-label-ready-failing")
-            } else {
-                t!("shop-label-open-failing")
+        if icon == StatusIcon::Ready
+            && let Some(failure) = model.failure
+        {
+            let [long, short] = match failure {
+                Failure::Refused => [t!("shop-label-ready-refusing"), t!("shop-label-refusing")],
+                Failure::Late => [t!("shop-label-ready-slow"), t!("shop-label-slow")],
+                Failure::Error => [t!("shop-label-ready-failing"), t!("shop-label-failing")],
             };
-            let words = [long, t!("shop-label-failing")];
+            // "Ready" is one of Kubernetes' words.
+            let words = [if shop.has_names { long } else { short }, short];
             return Status { icon, look: Look::Failed, ink: Ink::Failed, words };
         }
 

@@ -34,7 +34,7 @@ pub fn item(cx: &DiagramContext<'_>, scope: &Scope<'_>, traffic: &Traffic<'_>, p
         family: family.into(),
         suffix: suffix.into(),
         version: if is_copy { image_tag(pod).into() } else { String::new() },
-        is_failing_requests: traffic.is_failing(pod),
+        failure: traffic.failure_at(pod),
         file: files::in_pod(cx, pod),
         claims: files::claim_keys(pod),
     };
@@ -89,7 +89,7 @@ fn waiting_reason(cx: &DiagramContext<'_>, pod: &Pod) -> String {
         return reason;
     }
 
-    let condition = pod.status.conditions.iter().find(|it| it.type_ == "PodScheduled");
+    let condition = pod.condition("PodScheduled");
     condition.map_or_else(|| t!("shop-not-scheduled").into(), |it| it.message.to_string())
 }
 

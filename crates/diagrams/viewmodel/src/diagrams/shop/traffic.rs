@@ -6,10 +6,10 @@
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
 use base::{BTreeMap, Duration, Str};
-use cluster::RequestOutcome;
+use cluster::{RequestFailure, RequestOutcome};
 use i18n::t;
 use network::{IpAddr, Ipv4Addr, SocketAddr};
-use protocol::model::shop::{CUSTOMERS, Flow, Part, Route, STRIP, Strip};
+use protocol::model::shop::{CUSTOMERS, Failure, Flow, Part, Route, STRIP, Strip};
 use protocol::{Item, Kind, Pulse, Tone};
 
 use super::{Scope, part};
@@ -80,7 +80,7 @@ impl<'a> Traffic<'a> {
             }
             path.extend(self.destination(request));
 
-            let (tone, caption) = if request.has_failed {
+            let (tone, caption) = if request.has_failed() {
                 (Tone::Failed, t!("shop-request-failed"))
             } else {
                 (Tone::Request, t!("shop-request-served"))
@@ -93,15 +93,19 @@ impl<'a> Traffic<'a> {
         pulses
     }
 
-    /// Returns whether the last request that arrived at a Pod has failed.
-    pub fn is_failing(&self, pod: &Pod) -> bool {
-        let last = self.requests_to(pod).find(|request| request.has_arrived);
-        last.is_some_and(|request| request.has_failed)
+    /// Returns how the last request that arrived at a Pod has failed, if it has.
+    pub fn failure_at(&self, pod: &Pod) -> Option<Failure> {
+        let last = self.requests_to(pod).find(|request| request.has_arrived)?;
+        Some(match last.failure? {
+            RequestFailure::Refused => Failure::Refused,
+            RequestFailure::Late => Failure::Late,
+            RequestFailure::Other => Failure::Error,
+        })
     }
 
     fn strip_item(&self) -> Item {
         let counts = self.cx.facts.request_counts();
-        let latest = self.latest.iter().map(|request| !request.has_failed).collect();
+        let latest = self.latest.iter().map(|request| !request.has_failed()).collect();
         Item {
             spoken: t!(
                 "shop-strip-spoken",
@@ -119,7 +123,7 @@ impl<'a> Traffic<'a> {
 
         let mut flows = BTreeMap::new();
         for request in &self.customers {
-            let outcome = if request.has_failed { Flow::Failed } else { Flow::Served };
+            let outcome = if request.has_failed() { Flow::Failed } else { Flow::Served };
             if self.is_for_service(request) {
                 let flow = service_flow.map_or(Flow::Failed, |flow| flow.max(outcome));
                 flows.insert(Some(service_key(&self.scope.key)), flow);
@@ -173,7 +177,7 @@ impl<'a> Traffic<'a> {
             return Flow::Failed;
         }
         match self.requests_to(pod).next() {
-            Some(request) if request.has_failed => Flow::Failed,
+            Some(request) if request.has_failed() => Flow::Failed,
             Some(_) => Flow::Served,
             None => Flow::Idle,
         }
@@ -201,7 +205,7 @@ impl<'a> Traffic<'a> {
         }
 
         let is_untranslated = request.routed_to == request.sent_to.map(|address| address.ip());
-        let is_lost = request.has_failed && !request.has_arrived && is_untranslated;
+        let is_lost = request.has_failed() && !request.has_arrived && is_untranslated;
         self.destination(request).is_some() || is_lost
     }
 
@@ -215,7 +219,7 @@ impl<'a> Traffic<'a> {
         if let Some(pod) = self.pod_of(request) {
             return Some(pod_key(pod));
         }
-        if !request.has_failed {
+        if !request.has_failed() {
             return None;
         }
 

@@ -196,13 +196,13 @@ fn the_service_routes_to_a_dead_pod_until_kubernetes_notices() {
 
 #[test]
 fn an_error_and_a_late_response_are_turned_away_although_the_pod_is_ready() {
-    for tag in ["v2", "v3"] {
+    for (tag, word) in [("v2", "failing"), ("v3", "too slow")] {
         let mut demo = with_service();
         step(&mut demo, &format!("kubectl set image pod/shop-1 shop=shop:{tag}"));
         check_served(&mut demo, false);
 
-        let text = demo.text_in(WINDOW);
-        let labels = ["Ready, but failing", "Failing"].map(|words| format!("{tag} · {words}"));
+        let text = demo.text_in(WINDOW).to_lowercase();
+        let labels = [format!("{tag} · ready, but {word}"), format!("{tag} · {word}")];
         assert!(labels.iter().any(|label| text.contains(label)), "{text}");
     }
 }

@@ -36,7 +36,7 @@ pub fn strip(state: State<'_>, view: View, board: &Board) -> Check {
     let is_same = (strip.counts.all, strip.counts.lost) == (all, failed);
     ensure(is_same, format_args!("{failed} of {all} have failed, and not {:?}", strip.counts))?;
 
-    let latest = Vec::from_iter(state.cluster.latest_requests().map(|it| !it.has_failed));
+    let latest = Vec::from_iter(state.cluster.latest_requests().map(|it| !it.has_failed()));
     ensure(strip.latest == latest, "the ticks aren't the latest requests")?;
     let failed_ticks = latest.iter().filter(|is_served| !**is_served).count() as u64;
     let has_all = latest.len() as u64 == all;
