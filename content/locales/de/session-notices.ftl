@@ -17,6 +17,7 @@ open-manifests-error = Die Manifeste des Szenarios lassen sich nicht anwenden: {
 open-lms-work-mismatch = Der Arbeitsstand auf der Lernplattform ist beschädigt oder gehört zu einer anderen Version dieser Lektion. Sie beginnt deshalb von vorn. Die Punkte bleiben erhalten.
 open-link-without-scene = Dieser Link enthält keine Szene. Entferne scene/ aus der Adresse, um seinen Cluster zu öffnen.
 open-scene-without-task = Diese Szene hat keine Aufgabe.
+story-replay-question = Dies ist eine Aufzeichnung meines Versuchs bei „{ $title }“. Was hättest du getan?
 open-story-limit = Die Ziele dieser Szene überschreiten die Grenzen einer Szene. Welche, zeigt orrery lesson check für ihre Datei.
 open-scene-without-link = Diese Szene war zu lang, um in ihre Adresse zu passen. Öffne ihre Datei erneut.
 open-unknown-scene = Diese Szene gibt es in der Vorlesung nicht. Verwende eine Adresse von #scene/1 bis #scene/{ $count }.

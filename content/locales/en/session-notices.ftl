@@ -17,6 +17,7 @@ open-manifests-error = Can't apply the scenario's manifests: { $error }
 open-lms-work-mismatch = The work saved on your learning platform is damaged or belongs to another version of this lesson, so the lesson starts from the beginning. Your score is kept.
 open-link-without-scene = This link contains no scene. To open its cluster, remove scene/ from the address.
 open-scene-without-task = This scene has no task.
+story-replay-question = This is a replay of my attempt at “{ $title }”. What would you have done?
 open-story-limit = This scene's goals exceed a scene's limits. Run orrery lesson check on its file to see which.
 open-scene-without-link = This scene was too long for its address to contain it. Open its file again.
 open-unknown-scene = The lecture has no such scene. Use an address from #scene/1 to #scene/{ $count }.

@@ -1,6 +1,7 @@
 //! Routes the commands that store, share or export the run.
 
 use base::Instant;
+use i18n::t;
 use protocol::{LinkCommand, Message, Review, SceneAddress};
 use scenario::{Origin, Share};
 
@@ -60,6 +61,10 @@ impl Host {
         {
             share.opened = Some(opening - Instant::START);
             share.view = scene.view_of(scene.locate(address).1).cloned().or(share.view);
+
+            // The recipient may never have seen the story.
+            let question = t!("story-replay-question", title = &scene.chapter.title);
+            share.talk = Some(QuestionThread::ask(&question, None));
         }
         links::send_moment(run, share, self.version, &mut self.out);
     }
