@@ -159,6 +159,9 @@ fn CardArea(props: &CardAreaProps) -> Html {
         scale: layout.scale * zoom,
         ..layout
     });
+    let has_named_row = |layout: &&CardLayout| layout.rows.iter().any(|row| row.color.is_some());
+    use_named_row_in_view(node.clone(), layout.as_ref().filter(has_named_row).cloned());
+
     html! {
         <div class="card-area" ref={node}>{ for layout.map(|layout| card_html(&layout, props)) }</div>
     }
@@ -168,6 +171,20 @@ fn CardArea(props: &CardAreaProps) -> Html {
 fn margin(area: Area, outer: Size) -> String {
     let (right, bottom) = (outer.w - area.right(), outer.h - area.bottom());
     format!("{:.0}px {right:.0}px {bottom:.0}px {:.0}px", area.y, area.x)
+}
+
+/// Scrolls a card that overflows just far enough to show the first line that the stage names.
+#[hook]
+fn use_named_row_in_view(node: NodeRef, layout: Option<CardLayout>) {
+    use_effect_with(layout, move |_| {
+        let find = |selector| node.cast::<Element>()?.query_selector(selector).ok()?;
+        if let (Some(text), Some(row)) = (find(".scrolls > pre"), find(".is-named")) {
+            // `scrollIntoView` would also scroll an article that embeds the figure.
+            let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
+            let hidden = (bottom(&row) - bottom(&text)).max(0.0);
+            text.scroll_by_with_x_and_y(0.0, hidden.ceil());
+        }
+    });
 }
 
 /// Passes a margin to the diagram, through the element that contains both it and `node`.
