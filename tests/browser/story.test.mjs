@@ -106,6 +106,15 @@ test("scrolling past a goal does it, scrolling back loses nothing, and a reload 
   await passed(page, 2);
 });
 
+test("a reload keeps a goal that is done and still on the screen", async (t) => {
+  const page = await openStory(t);
+  await goal(page, 0).getByRole("button", { name: "Show me" }).click();
+  await passed(page, 0);
+
+  await page.reload();
+  await passed(page, 0);
+});
+
 test("after the last goal, the reader can copy a replay and try again", async (t) => {
   const page = await openStory(t, { permissions: ["clipboard-read", "clipboard-write"] });
   await page.locator("body.is-live").waitFor();

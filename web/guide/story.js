@@ -81,6 +81,10 @@ export class Story {
   }
 
   #onLive() {
+    // After a reload or Back, a goal that the reader has done may still be on the screen.
+    const { stage } = history.state ?? {};
+    if (this.#names.includes(stage)) this.#open(this.#names.indexOf(stage));
+
     this.#sendWaitingPress();
     this.#followScroll();
   }
@@ -173,6 +177,7 @@ export class Story {
     this.#waitingPress = undefined;
     for (const goal of this.#goals.slice(stage)) goal?.reset();
     this.#playing = stage;
+    this.#rememberStage(stage);
     this.#reach(stage);
     this.#figure.go(this.#names[stage], { play: true });
 
@@ -180,6 +185,14 @@ export class Story {
     const line = this.#goals[stage]?.line;
     line?.scrollIntoView({ block: "nearest" });
     if (!this.#figure.hasFocus) line?.focus({ preventScroll: true });
+  }
+
+  /**
+   * Notes in the browser's history where the reader has to go on.
+   * @param {number} stage
+   */
+  #rememberStage(stage) {
+    history.replaceState({ stage: this.#names[stage] }, "");
   }
 
   /** Returns the stage that the run is in, unless the reader has scrolled back to an earlier passage. */
@@ -217,6 +230,7 @@ export class Story {
     if (status.state === "passed" && stage === this.#lastGoal) markRead();
     if (!goal.isFinished || stage < this.#reached) return;
 
+    this.#rememberStage(stage + 1);
     this.#openStageWithoutText();
     if (isAbove) this.#followScroll();
     else if (stage === this.#reached) this.#openAfterReading(goal);
