@@ -64,7 +64,7 @@ fn parse(text: &str) -> Option<Course> {
         course.path.sections.push(PathSection { name, units });
     }
 
-    course.entries.sort_by_key(|entry| entry.incident);
+    base::sort::by_key(&mut course.entries, |entry| entry.incident);
     Some(course)
 }
 
