@@ -146,7 +146,9 @@ scene:
   - name: A new price
     stages:
     - text: The kubelet updates the [file](use/*/menu*), but not the [variable](use/*/PRICE).
-      passage: Now the price lives in one place. Change it there, and keep an eye on [the menu](use/*/menu*) and [the register](use/*/PRICE).
+      passage: >-
+        Now the price lives in one place. Change it there, and
+        keep an eye on [the menu's file](use/*/menu*) and [the register's `PRICE`](use/*/PRICE).
       hide: [*sync, *start]
       show: [all]
       goal:

@@ -207,8 +207,8 @@ scene:
   - name: No container
     text: "The [Pod's events](pod/default/shop-* | 'find key' | 'toffee' | 'in ConfigMap') say why it has no container."
     passage: >-
-      I've added the `m`, and the new Pod has a node. The shop is still closed, but with a different error, and in this trade that
-      counts as progress.
+      I've added the `m`, and the new Pod has a node. The shop is still closed, but its status is now `CreateContainerConfigError`,
+      and in this trade a different error counts as progress.
     omit: *plain
     show: [all]
     output: true
@@ -221,7 +221,7 @@ scene:
     - expect: {kind: Pod, metadata: {labels: {app: shop}}, status: {containerStatuses: [{state: {waiting: {reason: CreateContainerConfigError}}}]}}
     - &onePod {expect: {kind: Pod, metadata: {labels: {app: shop}}}, atLeast: 1, atMost: 1}
     goal:
-      text: What's behind `CreateContainerConfigError`?
+      text: Find out what's behind this error.
       buttons:
       - *logsButton
       - &eventsButton {text: kubectl events, run: &events "kubectl events --for pod/{pod} --no-headers"}

@@ -94,17 +94,17 @@ scene:
       goal:
         text: Get the real menu back.
         buttons:
-        - {text: Delete the free menu, run: &deleteMenu kubectl exec shop -- rm -f /app/menu}
+        - {text: Write it from memory, run: &rewriteMenu "kubectl exec shop -- sed -i s/Free./Cheap/ /app/menu"}
         checks:
         - ran: kubectl exec shop -- sh -c
         - {<<: *running, hold: 1s}
         - {script: kubectl exec shop -- cat /app/menu, output: "Coffee, $3"}
         hints:
         - *backOff
-        - when: {all: [{ran: kubectl exec shop -- rm}, *running, {script: kubectl exec shop -- test ! -e /app/menu}]}
+        - when: {all: [{ran: kubectl exec shop -- sed}, *running, {script: kubectl exec shop -- cat /app/menu, output: Cheap}]}
           text: >-
-            Now this container has no menu at all, because deleting a file is just one more change. You need a container
-            that you haven't touched. Try **Restart**.
+            Now it says "Cheap", which is close, but it's only one more change. The real menu is still in the image, so you need a
+            container that you haven't touched. Try **Restart**.
         success:
         - text: >-
             And coffee was $3 again. A restart isn't a reboot: the node threw the old container away, along with your changes, and
@@ -112,7 +112,7 @@ scene:
           checks: [*samePod]
         solution: [kubectl wait pod/shop --for=condition=Ready, "kubectl exec shop -c shop -- sh -c 'kill 1'"]
         wrong:
-        - {run: *deleteMenu, reply: Now this container}
+        - {run: *rewriteMenu, reply: Now it says}
 
   - name: The registry
     stages:
@@ -215,7 +215,8 @@ scene:
       the trouble with typing at a cluster. The shop becomes the sum of every command that anyone has run, and no one has the list.
       No one gets to review a command before it runs, either, or they might have caught my `shop:3`.
 
-      The eight lines of the old Pod's record would have brought version 3 back. Someone should have kept them in a file.
+      The eight lines of the old Pod's record would have brought version 3 back. Someone should have kept them in a file. We'll do that
+      in the next unit, once you've had a turn at the keyboard yourself.
     show: [all]
     checks:
     - expect: {kind: Pod, metadata: {name: shop}, spec: {containers: [{image: "shop:v1"}]}, status: {phase: Running}}

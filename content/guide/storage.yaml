@@ -121,7 +121,9 @@ scene:
       - expect: &restarted {kind: Pod, metadata: {labels: {app: orders}, $original: true}, status: {containerStatuses: [{restartCount: {$atLeast: 1}, ready: true}]}}
         hold: 1s
       - &hasNoOrder {script: "kubectl exec deployment/orders -- test ! -e /data/latte"}
-      success: Same Pod, new container, no latte. The file belonged to the old container, so it didn't even outlive a crash.
+      success: >-
+        It's the same Pod, and it was back in a blink, but the latte is gone. The file belonged to the container, and a crash gets you
+        a new one.
 
   - name: In the Pod
     view: {diagram: pod, focus: deployment/orders}
@@ -146,7 +148,9 @@ scene:
         checks:
         - {expect: *restarted, hold: 3s}
         - *hasOrder
-        success: The new container got the same directory, with the order in it.
+        success: >-
+          It looks as if nothing had happened, and that's the point. The program crashed, and its new container got the same
+          directory, with the order in it.
     - text: A new Pod gets a new [emptyDir](volume/*).
       show: [all]
       output: true
@@ -172,7 +176,8 @@ scene:
     - text: A [claim](persistentvolumeclaim/default/orders) asks for storage that belongs to no Pod.
       passage: |
         You need storage that belongs to no Pod at all. You don't have to know where the cluster keeps its disks. You write
-        another wish, called a [**PersistentVolumeClaim**](persistentvolumeclaim/default/orders), or PVC: "a gigabyte, please".
+        another wish, called a [**PersistentVolumeClaim**](persistentvolumeclaim/default/orders), or PVC: "a gigabyte, please". In the
+        picture, `RWO` means that one node at a time can use it, and `standard` is the kind of disk.
 
         I've filed that claim. This cluster waits until a Pod wants to use it, so here is a manifest with both the claim and a Pod that does.
       listing: orders.yaml
@@ -189,7 +194,7 @@ scene:
         - {expect: {kind: Pod, spec: {volumes: [{persistentVolumeClaim: {claimName: orders}}]}, status: *ready}}
         success:
         - text: >-
-            The cluster set aside some disk, and created a **PersistentVolume** to stand for it. The claim is the request, and the
+            The cluster set aside some disk, and created a **PersistentVolume**, or PV, to stand for it. The claim is the request, and the
             PersistentVolume is what you got. `Bound` means that they belong to each other.
           checks:
           - expect: {kind: PersistentVolume, spec: {claimRef: {name: orders}}, status: {phase: Bound}}

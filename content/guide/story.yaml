@@ -8,6 +8,7 @@ images:
   tags: [v1, v2]
   size: 5M
   listens: [8080]
+  startsIn: 1ms
   onSigterm: 1s
   routes:
   - {path: /healthz, body: "ok\n"}
@@ -118,7 +119,7 @@ files:
                 port: 8080
               periodSeconds: 2
               timeoutSeconds: 15
-            # Two fit on a node.
+            # 400m is 40% of a node.
             resources:
               requests: {cpu: 400m}
               limits: {cpu: 400m}
@@ -216,16 +217,25 @@ scene:
       text: Unplug the computer.
       checks:
       - {component: {name: kubelet, node: node-1, is: stopped}, hold: 3s}
+      hints:
+      - when:
+          all:
+          - component: {name: kubelet, node: node-1, is: running}
+          - expect: {kind: Pod, metadata: {name: shop-1}, status: {containerStatuses: [{restartCount: {$atLeast: 1}}]}}
+        text: You plugged it back in, and the shop reopened. That was kind. Now leave it unplugged.
       success: >-
         That took no skill at all, and you had lost {failed|customer|customers} by the time I looked.
         Real computers do this without your help, preferably at night.
       solution: [{fail: {node: node-1}}]
+      wrong:
+      - {run: [{fail: {node: node-1}}, sleep 1, {fix: {node: node-1}}], reply: You plugged it back}
 
   - name: A second copy
     text: A [second computer](node/node-2) can run a second copy of the shop.
     passage: >-
       The cure seems obvious: have two of everything. Your computer is plugged in again, and I've rented you
-      [a second one](node/node-2). Your shop is only a program, so you can run it there too.
+      [a second one](node/node-2). Your shop is only a program, so you can run it there too. (The line below
+      the picture is an engineer's way to say what just happened. You may ignore it.)
     omit: &twoComputers [node/node-3, node/node-4, names, versions, capacity, control-plane]
     show: [all]
     handles: [startPod node/*]
@@ -287,7 +297,7 @@ scene:
     stages:
     - text: The shop gets a [third computer](node/node-3), and should always have three copies.
       passage: >-
-        With two copies, a bad night leaves you with one, so here is [a third computer](node/node-3). The new house rule
+        With two computers, a bad night leaves you with one, so here is [a third](node/node-3). The new house rule
         is three copies at all times. Fewer is risky, and more costs money. You're on night duty.
       show: [all]
       handles: &byHand [startPod node/*, delete pod/default/shop-*]
@@ -300,7 +310,7 @@ scene:
         - {expect: {kind: Pod, metadata: *copy}, atMost: 3}
         hints:
         - when: {expect: {kind: Pod, metadata: *copy}, atLeast: 4}
-          text: That's more than three. A copy's trash can gets rid of it.
+          text: That's more than three. Throw one away with its trash button.
         solution:
         - kubectl delete pod {doubles}
         - &fillEmptyNode >-
@@ -364,9 +374,15 @@ scene:
         hints:
         - when: {expect: {kind: Pod, metadata: *copy, spec: {nodeName: {$not: node-3}}}, atLeast: 4}
           text: That's too many, even at this hour.
-        success: >-
-          Good morning. All night, the job was the same three steps: count the copies, compare that with the number you want,
-          and repair the difference. It's dull work, and dull work is what programs are for.
+        success:
+        - when: {expect: {kind: Pod, metadata: {labels: {app: shop}, $original: false}}, atLeast: 0, atMost: 0}
+          text: >-
+            You were lucky, because you still had three, but you had to get up and look. All night, the job was the same three
+            steps: count the copies, compare that with the number you want, and repair the difference. It's dull work, and dull work
+            is what programs are for.
+        - text: >-
+            Good morning. All night, the job was the same three steps: count the copies, compare that with the number you want,
+            and repair the difference. It's dull work, and dull work is what programs are for.
         solution:
         - kubectl delete pod {surplusWithout3}
         - &replaceThird >-
@@ -418,7 +434,7 @@ scene:
         - *onlyThreePods
         hints:
         - when: {expect: {kind: Deployment, metadata: {name: shop}, spec: {replicas: {$not: 3}}}}
-          text: Changing the number isn't beating Kubernetes. It's changing your mind. Put it back to three, and use a trash can.
+          text: Changing the number isn't beating Kubernetes. It's changing your mind. Put it back to three, and use a trash button.
         success:
         - when: {history: {event: Deleted, kind: Pod, selector: app=shop, atLeast: 3}}
           text: You were thorough, and it made no difference. Kubernetes counted, compared and repaired, until there were three.
@@ -439,6 +455,7 @@ scene:
         text: Unplug a node, and leave it unplugged.
         checks:
         - expect: {kind: Pod, metadata: {labels: {app: shop}, $original: false}, status: *ready}
+        - *threeReady
         hints:
         - when:
             all: &eachNodeOff
@@ -453,20 +470,20 @@ scene:
             - any: *eachNodeOff
             - expect: &silentNode {kind: Node, status: {conditions: [{type: Ready, status: Unknown}]}}
             - expect: {kind: Pod, metadata: {labels: {app: shop}, $original: true}, status: {conditions: [{type: Ready, status: "False"}]}}
-          speed: 50
+          speed: 30
           text: >-
             Now it has noticed, and the Service sends no more customers there. But the node might only be rebooting, so by
             default Kubernetes gives it five minutes. I'm running the clock ahead.
         - when: {all: [{any: *eachNodeOff}, {expect: *silentNode}], hold: 10s}
           text: Kubernetes has noticed, and has nothing to replace. Pick a node that has a Pod on it.
         - when: {any: *eachNodeOff}
-          speed: 8
+          speed: 4
           text: >-
             Nothing yet. From the outside, a dead node looks just like a slow one, so Kubernetes waits for about 50 seconds of
             silence before it believes the worst. I'm running the clock ahead.
         success: >-
-          There's the replacement. The whole affair took about {minutes|minute|minutes} and cost {failed|customer|customers},
-          so Kubernetes is neither instant nor magic. But you could have slept through it.
+          There are three again. The whole affair took about {minutes|minute|minutes} and cost {failed|customer|customers},
+          so Kubernetes is neither instant nor magic. But it did the counting, and it would have done that at 3 a.m. too.
         solution: [{fix: {node: node-1}}, {fix: {node: node-2}}, {fix: {node: node-3}}, {fail: {node: "{busyNode}"}}]
         wrong:
         - {run: [{fail: {node: node-1}}, {fail: {node: node-2}}, {fail: {node: node-3}}], reply: All right}
@@ -508,25 +525,34 @@ scene:
         - {expect: {kind: Pod, metadata: *copy, spec: &v1 {containers: [{image: "shop:v1"}]}, status: *ready}, atLeast: 3}
         - {expect: {kind: Pod, metadata: {labels: {app: shop}}, spec: *v2}, atLeast: 0, atMost: 0}
         hints:
-        - when: {all: [{expect: {kind: Deployment, metadata: {name: shop}, spec: {replicas: 4, template: {spec: *v2}}}}]}
+        - when: {all: [{ran: kubectl delete pods}, &fourBroken {expect: {kind: Deployment, metadata: {name: shop}, spec: {replicas: 4, template: {spec: *v2}}}}]}
+          text: More Pods and fresher Pods are all still version 2. It's the wish that's wrong.
+        - when: *fourBroken
           text: Now your wish is four Pods that can't make coffee.
         - when: {all: [{ran: kubectl delete pods}, {expect: {kind: Deployment, metadata: {name: shop}, spec: {template: {spec: *v2}}}}]}
           text: Your wish still says version 2, so that's what Kubernetes replaces them with.
         success:
-        - text: >-
-            That's a **rollback**. Kubernetes had kept the previous wish for just such an afternoon. Still,
+        - when: {expect: {kind: Deployment, metadata: {name: shop}, spec: {replicas: 4}}}
+          text: >-
+            That's a **rollback**, and it would have worked with three Pods too, so I'll send the fourth one home. Still,
             {failed|more customer|more customers} left without coffee while you were deciding.
           checks:
           - &shopAnswers {request: {get: "http://10.96.0.80/", from: node-4, times: 6}}
+        - text: >-
+            That's a **rollback**. Kubernetes had kept the previous wish for just such an afternoon. Still,
+            {failed|more customer|more customers} left without coffee while you were deciding.
+          checks: [*shopAnswers]
         solution: *undo
         wrong:
         - {run: *deletePods, reply: Your wish still says}
         - {run: *addPod, reply: Now your wish is four}
+        - {run: [*addPod, *deletePods], reply: More Pods}
     - text: A readiness probe asks each [Pod](pod/default/shop-*) whether it works.
       passage: >-
         "Running" is a low bar. Kubernetes can't know what a working shop looks like unless you tell it. So give it a question to
         ask [each Pod](pod/default/shop-*) every few seconds: a web request that only a working shop answers properly.
       show: [all]
+      run: ["kubectl scale deployment {notThree} --replicas=3"]
       goal:
         text: Teach Kubernetes to ask.
         buttons:
@@ -568,6 +594,9 @@ scene:
         - {text: Open the doors, run: kubectl scale deployment customers -n street --replicas=5}
         checks:
         - {expect: {kind: Pod, metadata: {namespace: street}, status: *ready}, atLeast: 5, hold: 12s}
+        hints:
+        - when: {expect: {kind: Deployment, metadata: {name: customers, namespace: street}, spec: {replicas: 5}}}
+          text: Here they come. Keep an eye on the ticks at the bottom.
         success: >-
           Nothing is broken, but each Pod can only make so much coffee. The lines grew, and {failed|customer|customers}
           gave up waiting.
@@ -619,8 +648,8 @@ scene:
       goal:
         text: Take two orders.
         buttons:
-        - &latteButton {text: A latte, run: &latte "kubectl exec deployment/orders -- sh -c 'echo latte >> /data/orders'"}
-        - &cocoaButton {text: A cocoa, run: &cocoa "kubectl exec deployment/orders -- sh -c 'echo cocoa >> /data/orders'"}
+        - {text: A latte, run: &latte "kubectl exec deployment/orders -- sh -c 'echo latte >> /data/orders'"}
+        - {text: A cocoa, run: &cocoa "kubectl exec deployment/orders -- sh -c 'echo cocoa >> /data/orders'"}
         checks:
         - ran: kubectl exec
         - script: '[ $(kubectl exec deployment/orders -- cat /data/orders | wc -l) -ge 2 ]'
@@ -651,15 +680,16 @@ scene:
         text: Add a volume, and then take an order.
         buttons:
         - {text: Add a volume, run: &addVolume kubectl apply -f orders-with-volume.yaml}
-        - *latteButton
-        - *cocoaButton
+        # An order must not go to the Pod that is on its way out.
+        - {text: A latte, run: [&ordersRolledOut kubectl rollout status deployment orders, *latte]}
+        - {text: A cocoa, run: [*ordersRolledOut, *cocoa]}
         checks:
         - expect: {kind: Pod, metadata: {labels: {app: orders}}, spec: {volumes: [{persistentVolumeClaim: {claimName: orders}}]}, status: *ready}
         - &hasOrders {script: "kubectl exec deployment/orders -- test -s /data/orders"}
         hints:
         - when: {all: [{ran: kubectl exec}, {expect: {kind: PersistentVolumeClaim}, atLeast: 0, atMost: 0}]}
           text: That order is inside the Pod again, and will be lost with it. The volume comes first.
-        solution: [*addVolume, kubectl rollout status deployment orders, *latte]
+        solution: [*addVolume, *ordersRolledOut, *latte]
         wrong:
         - {run: *cocoa, reply: That order is inside}
     - text: The new Pod finds the orders on the [volume](persistentvolumeclaim/default/orders).
@@ -746,7 +776,7 @@ scene:
     text: One file describes the whole shop.
     passage: >-
       So where is your wish written down? In a file like this one, called a **manifest**. A quarter of an hour ago it would have
-      been noise. Now you've needed nearly every line.
+      been noise. Now follow its comments, and skip the rest: you'll find your address, your three, your version and your health check.
     listing: shop.yaml
     omit: &finale [node/node-4, deployment/default/orders, pod/default/orders-*, persistentvolumeclaim/*, versions, capacity, control-plane]
     show: [all]
@@ -769,7 +799,7 @@ scene:
       success:
       - text: >-
           That's how people work with Kubernetes: they edit files, and hand them over with a program called `kubectl`. You've
-          been using it all along. Look at the line below the figure.
+          been using it all along. Its commands are what kept appearing below the picture.
         checks: [*shopAnswers]
       solution: [kubectl delete --ignore-not-found -f shop.yaml, *applyShop]
       wrong:
@@ -782,7 +812,8 @@ scene:
     - text: The shop is about to have its worst minute.
       passage: >-
         Now it's my turn. For one minute, I'll unplug nodes, delete Pods and send a crowd, and you'll keep the shop open.
-        Kubernetes is on your side, but you've seen how patient it is with a dead node. You may prepare first.
+        Kubernetes is on your side, but you've seen how patient it is with a dead node. So add some Pods now, and be ready to
+        plug in whatever I unplug.
       show: [all]
       handles: [replicas deployment/default/shop]
       goal:
@@ -803,9 +834,16 @@ scene:
       - {at: 35s, fail: {node: node-1}}
       - {at: 48s, fail: {node: node-3}}
       goal:
-        text: Keep the shop open for one minute.
+        text: For one minute, serve all the customers that you can.
+        hints:
+        - {after: 50s, text: "Ten seconds to go, and you're at {percent}%."}
+        - {after: 40s, text: "Twenty seconds to go, and you're at {percent}%."}
+        - {after: 30s, text: "Halfway, and you're at {percent}%."}
+        - {after: 15s, text: "Forty-five seconds to go, and you're at {percent}%."}
+        - {after: 1s, text: The clock is running. Watch the nodes.}
         success: >-
-          Time! You served {served} of {requests|customer|customers}, for a score of **{percent}%**.
+          Time! You served {served} of {requests|customer|customers}, for a score of **{percent}%**. Spare Pods help, and so does a
+          quick hand on the plug.
         solution:
         - kubectl scale deployment shop --replicas=6
         - sleep 6
