@@ -128,7 +128,9 @@ test("after the last goal, the reader can copy a replay and try again", async (t
   await page.getByRole("button", { name: "Try again" }).click();
   await page.locator(".goal").last().getByRole("button", { name: "Show me" }).waitFor();
   await page.getByRole("link", { name: "Open this cluster in the playground" }).press("Enter");
-  await page.getByRole("link", { name: "Back to the chapter" }).waitFor();
+  await page.getByRole("link", { name: "Back to the chapter" }).click();
+  await page.waitForURL("**/guide/story/");
+  await passed(page, 2);
 });
 
 async function checkArticle(page) {

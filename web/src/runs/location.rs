@@ -57,6 +57,14 @@ pub fn go(fragment: &str) {
     }
 }
 
+/// Goes to the previous history entry, as the browser's Back button does.
+pub fn go_back() {
+    // This fails only in a document that is no longer shown.
+    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
+        let _ = history.back();
+    }
+}
+
 /// Adds a history entry, without opening its run.
 pub fn push(address: &Address) {
     write(address, HistoryEntry::New, &JsValue::NULL);

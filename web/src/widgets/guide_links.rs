@@ -37,10 +37,18 @@ pub fn BackToChapter(_: &BackToChapterProps) -> Html {
         return Html::default();
     }
 
+    // The chapter is the previous entry, which still has the reader's place and their story.
+    let onclick = |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+            event.prevent_default();
+            location::go_back();
+        }
+    };
+
     html! {
         <div class="link-question">
             <p class="text">{ t!("guide-own-title") }</p>
-            <a class="button" href={path.to_owned()}>{ t!("guide-back") }</a>
+            <a class="button" href={path.to_owned()} {onclick}>{ t!("guide-back") }</a>
         </div>
     }
 }
