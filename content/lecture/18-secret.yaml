@@ -98,7 +98,7 @@ scene:
           You replaced the whole Pod. That gets rid of the old password too, but the task was to keep the Pod. A new
           container in it is enough.
       hints:
-      - when: {expect: {kind: Secret, metadata: {name: db}, data: {password: {$not: bjN3LXBhc3M=}}}}
+      - when: {script: "kubectl get secret db -o jsonpath='{.data.password}' | base64 -d | grep -qvx n3w-pass"}
         text: >-
           The Secret already had the right password, and now it has another. Set it back to `n3w-pass`.
       - when: {history: {event: Modified, kind: Secret, name: db}}

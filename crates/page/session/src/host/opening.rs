@@ -265,9 +265,8 @@ impl Host {
             }
             if let Some(start) = playback_start {
                 timeline.play_from(start);
-            }
-            // What the question is about may be over within seconds.
-            if is_new_question {
+            } else if is_new_question {
+                // What the question is about may be over within seconds.
                 timeline.pause_until_input();
             }
             timeline.compare_answer();
