@@ -37,3 +37,13 @@ export function courseOrder() {
   const units = sections.flatMap((section) => section.units);
   return ["lessons", "incidents"].flatMap((field) => units.flatMap((unit) => Object.keys(unit[field] ?? {})));
 }
+
+/**
+ * Returns the names of the chapter, the lesson and the incident of each core unit that follows the story.
+ * @returns {{ chapter: string, lesson: string, incident: string }[]}
+ */
+export function coreUnits() {
+  const { sections } = load(readFileSync(new URL("course.yaml", CONTENT), "utf8"));
+  const name = (stops) => Object.keys(stops)[0];
+  return sections[0].units.slice(1).map((unit) => ({ chapter: name(unit.chapter), lesson: name(unit.lessons), incident: name(unit.incidents) }));
+}

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { advanceUntil } from "./clock.mjs";
 import { baseUrl, close, newProfile, press, violations } from "./harness.mjs";
-import { lessonFile } from "./lesson-files.mjs";
+import { coreUnits, lessonFile } from "./lesson-files.mjs";
 
 after(close);
 
@@ -16,7 +16,7 @@ async function marked(page, address, rows) {
   return Promise.all((await page.locator(rows).all()).map((row) => row.evaluate(name)));
 }
 
-test("Next leads from the story through the first unit, and Learn and the guide show the same progress", async (t) => {
+test("Next leads from the story through the core, and Learn and the guide show the same progress", async (t) => {
   const base = await baseUrl();
   const context = await newProfile({ viewport: { width: 1366, height: 650 }, reducedMotion: "reduce" });
   t.after(() => context.close());
@@ -30,28 +30,31 @@ test("Next leads from the story through the first unit, and Learn and the guide 
   await page.waitForURL("**/guide/story/");
   await next.click();
 
-  await page.getByText("Unit 1 of 8 · Pods").waitFor();
-  await next.click();
+  const done = [`${base}guide/story/`];
+  const units = coreUnits();
+  for (const [index, unit] of units.entries()) {
+    await page.getByText(`Unit ${index + 1} of ${units.length}`).waitFor();
+    await next.click();
 
-  // Skipping gets to the lesson's end, but doesn't complete it.
-  const lesson = lessonFile("self-heal");
-  for (const { heading } of lesson.steps) {
-    await advanceUntil(page, page.getByRole("heading", { name: heading, exact: true }));
-    await press(page, "Skip");
+    // Skipping gets to the lesson's end, but doesn't complete it.
+    for (const { heading } of lessonFile(unit.lesson).steps) {
+      await advanceUntil(page, page.getByRole("heading", { name: heading, exact: true }));
+      await press(page, "Skip");
+    }
+    await advanceUntil(page, next);
+    assert.equal(await page.locator(".path-place").getByRole("link", { name: "Read" }).getAttribute("href"), `guide/${unit.chapter}/`);
+    await next.click();
+
+    const incident = lessonFile(unit.incident);
+    await advanceUntil(page, page.getByRole("heading", { name: incident.title }));
+    await press(page, "Solution");
+    await page.locator(".solution .run").click();
+    await advanceUntil(page, next);
+    await next.click();
+    done.push(`${base}guide/${unit.chapter}/`, incident.title);
   }
-  await advanceUntil(page, next);
-  assert.equal(await page.locator(".path-place").getByRole("link", { name: "Read" }).getAttribute("href"), "guide/pod/");
-  await next.click();
+  await page.waitForURL("**/guide/labels/");
 
-  const incident = lessonFile("does-not-start");
-  await advanceUntil(page, page.getByRole("heading", { name: incident.title }));
-  await press(page, "Solution");
-  await page.locator(".solution .run").click();
-  await advanceUntil(page, next);
-  await next.click();
-  await page.getByText("Unit 2 of 8 · Manifests").waitFor();
-
-  const done = [`${base}guide/story/`, `${base}guide/pod/`, incident.title];
   assert.deepEqual(await marked(page, `${base}guide/`, "a.is-done"), done);
   assert.equal(await page.getByRole("link", { name: "Continue" }).getAttribute("href"), `${base}#lesson/self-heal`);
   assert.deepEqual(await violations(page), []);
