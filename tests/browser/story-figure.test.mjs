@@ -88,3 +88,17 @@ test("in Present mode, Next does a story's goal, and Back takes it back", async 
   await page.locator("#last-hop").click();
   await waitForStage("One Pod runs.", "1 of 1 ready");
 });
+
+test("in Present mode, a goal has its buttons and its replies", async (t) => {
+  const { page, address } = await openPage(t);
+  await page.goto(`${await baseUrl()}${address}`);
+  const waitForSentence = (/** @type {string} */ text) => page.locator("#told").filter({ hasText: text }).waitFor();
+
+  await waitForSentence("Your goal: Run two Pods.");
+  await page.getByRole("button", { name: "Show me" }).click();
+  await waitForSentence("Done: Run two Pods.");
+
+  await page.locator("#next-hop").click();
+  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await waitForSentence("It sleeps.");
+});

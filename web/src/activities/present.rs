@@ -6,6 +6,7 @@ mod choices;
 pub mod command;
 mod controls;
 pub mod copy_lecture;
+mod goal;
 mod heading;
 mod keys;
 mod lecturer;

@@ -420,8 +420,7 @@ impl Page {
                     scene.status = status;
                 }
             }
-            // The article around a figure shows its goals.
-            SceneMessage::Goal(_) => {}
+            SceneMessage::Goal(status) => self.run.scene.goal = Some(status),
         }
     }
 }

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use diagram::{Board, Emphasis};
 use protocol::{
-    Key, Micros, SceneAddress, SceneCommand, StageCard, StageOutline, Subject, Subscription, View,
+    GoalOutline, GoalStatus, Key, Micros, SceneAddress, SceneCommand, StageCard, StageOutline,
+    Subject, Subscription, View,
 };
 
 use super::Page;
@@ -29,6 +30,8 @@ pub(super) struct SceneState {
     pub last_command: Option<u32>,
     /// The time of the latest frame, which the clock doesn't show during a replay.
     pub frame_at: Micros,
+    /// The latest report about a goal, which may be an earlier stage's.
+    pub goal: Option<GoalStatus>,
     /// The stage's diagram and its focus.
     diagram: Option<(View, Option<Key>)>,
     transition: Option<Transition>,
@@ -75,6 +78,13 @@ impl Page {
     /// Returns whether the open scene is a story.
     pub fn is_story(&self) -> bool {
         self.open_stage().is_some_and(|stage| stage.is_in_story)
+    }
+
+    /// Returns the goal of the open stage with its state, once that goal has opened.
+    pub fn stage_goal(&self) -> Option<(&GoalOutline, &GoalStatus)> {
+        let address = self.activity.scene()?.address;
+        let status = self.run.scene.goal.as_ref().filter(|it| it.stage == Some(address))?;
+        Some((self.open_stage()?.goal.as_ref()?, status))
     }
 
     /// Returns the last command that the scene ran itself.

@@ -118,10 +118,11 @@ pub use reader::{
 pub use resilience::{ResilienceCommand, ResilienceMessage};
 pub use resources::{ResourceQuery, ResourceRow, ResourceTable};
 pub use scene::{
-    COMPONENT_SCENES, CardLine, CardSpace, FIRST_OWN_SCENE, GoalState, GoalStatus, HandleSelector,
-    LECTURES, ONE_HOUR_SCENES, PartSelector, Phrase, PredictionRole, SCENE, SCENE_CLUSTER, SCENES,
-    SECONDS_PER_PRESS, SceneAddress, SceneChoice, SceneCommand, SceneMessage, SceneOutline,
-    SceneStatus, StageCard, StageOutline, StepOutline, TaskState, minutes_to_present,
+    COMPONENT_SCENES, CardLine, CardSpace, FIRST_OWN_SCENE, GoalOutline, GoalState, GoalStatus,
+    HandleSelector, LECTURES, ONE_HOUR_SCENES, PartSelector, Phrase, PredictionRole, SCENE,
+    SCENE_CLUSTER, SCENES, SECONDS_PER_PRESS, SceneAddress, SceneChoice, SceneCommand,
+    SceneMessage, SceneOutline, SceneStatus, StageCard, StageOutline, StepOutline, TaskState,
+    minutes_to_present,
 };
 pub use scene_preview::{PreviewMessage, PreviewRequest, StagePicture};
 pub use terminal::{

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Micros, Subscription};
 pub use card::{CardLine, CardSpace, StageCard};
-pub use goal::{GoalState, GoalStatus};
+pub use goal::{GoalOutline, GoalState, GoalStatus};
 pub use stage::{HandleSelector, PartSelector, Phrase, PredictionRole, SceneChoice, StageOutline};
 
 /// The URL fragment prefix of a scene.

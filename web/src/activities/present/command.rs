@@ -11,7 +11,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::card::{has_hidden_output, inline_output};
-use super::{choices, notices, on_click, on_move, skip_wait};
+use super::{choices, goal, notices, on_click, on_move, skip_wait};
 use crate::kit::readline::History;
 use crate::page::terminal::entry::Entry;
 use crate::page::terminal::screen::{TerminalActivity, TerminalScreen};
@@ -57,7 +57,7 @@ impl SceneLine {
         entry.echo || self.command == Some(entry.id)
     }
 
-    /// Leaves out the prediction's choices, and the warning about Next.
+    /// Leaves out the prediction's choices, a goal's buttons and the warning about Next.
     pub fn without_controls(self) -> SceneLine {
         SceneLine { choices: None, warning: None, ..self }
     }
@@ -75,7 +75,7 @@ pub fn scene_line(page: &Page, bus: &Bus) -> Option<SceneLine> {
     Some(SceneLine {
         command: command.map(|entry| entry.id),
         hides_command: is_setup || page.emphasized_stage().is_some_and(|it| it.hides_command),
-        choices: choices::choices(page, bus),
+        choices: goal::buttons(page, bus).or_else(|| choices::choices(page, bus)),
         warning: notices::projected_warning(page),
     })
 }

@@ -4,7 +4,7 @@ use i18n::t;
 use protocol::{Phrase, StageOutline};
 use yew::prelude::*;
 
-use super::{choices, qr};
+use super::{choices, goal, qr};
 use crate::page::{Bus, LiveSentence, Page};
 use crate::places::diagram::futures;
 use crate::widgets::guide_links;
@@ -51,7 +51,8 @@ pub fn sentence(page: &Page) -> String {
         return story.stops[story.at as usize].text.clone();
     }
     if let Some(stage) = described_stage(page) {
-        return choices::explanation(page).unwrap_or_else(|| stage.text());
+        let answer = goal::sentence(page).or_else(|| choices::explanation(page));
+        return answer.unwrap_or_else(|| stage.text());
     }
     if let Some(futures) = page.run.time.futures() {
         return futures::sentence(futures);

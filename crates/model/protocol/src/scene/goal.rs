@@ -4,6 +4,28 @@ use serde::{Deserialize, Serialize};
 
 use super::SceneAddress;
 
+/// The words of a stage's goal as plain text, for a player that has no article around it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GoalOutline {
+    /// What to do.
+    pub text: String,
+    /// The labels of its buttons.
+    pub buttons: Vec<String>,
+    /// Its replies, which still have their placeholders.
+    pub replies: Vec<String>,
+}
+
+impl GoalOutline {
+    /// Returns the reply that applies in a state, with the values of that run.
+    pub fn reply(&self, status: &GoalStatus) -> Option<String> {
+        let mut reply = self.replies.get(status.reply?)?.clone();
+        for (placeholder, value) in &status.values {
+            reply = reply.replace(&format!("{{{placeholder}}}"), value);
+        }
+        Some(reply)
+    }
+}
+
 /// The state of a stage's goal, or of a chapter's task.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalStatus {

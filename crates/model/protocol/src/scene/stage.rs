@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{CardSpace, HandleKind, Micros, StageCard};
+use crate::{CardSpace, GoalOutline, HandleKind, Micros, StageCard};
 
 /// What the audience sees after one press.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,6 +23,8 @@ pub struct StageOutline {
     pub handles: Option<Vec<HandleSelector>>,
     /// Whether the stage is part of a [story](crate::SceneOutline::is_story).
     pub is_in_story: bool,
+    /// What the stage of a story asks the reader to do.
+    pub goal: Option<GoalOutline>,
     /// The text that is enlarged in its place once the stage has ended. The first match counts.
     pub point: Vec<PartSelector>,
     /// The last step of a component's decision that is drawn, from 0 to 9.

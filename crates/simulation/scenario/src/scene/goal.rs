@@ -6,9 +6,10 @@ mod attempt;
 mod placeholders;
 
 use base::{Duration, Str};
+use protocol::GoalOutline;
 
 use super::chapter::{read_prose, read_text};
-use super::{Scene, section};
+use super::{Scene, section, stage};
 use crate::check::Check;
 use crate::file::{self, TimelineEvent};
 use crate::read::Fields;
@@ -81,6 +82,28 @@ pub struct WrongMove {
     pub actions: Vec<TimelineEvent>,
     /// The index of the reply that must appear. Unless that is a success, the goal must not pass.
     pub reply: usize,
+}
+
+impl SceneGoal {
+    /// Returns its words without their markup.
+    pub(super) fn outline(&self) -> GoalOutline {
+        GoalOutline {
+            text: without_markup(&self.text),
+            buttons: self.buttons.iter().map(|button| button.text.clone()).collect(),
+            replies: self.replies.iter().map(|reply| without_markup(&reply.text)).collect(),
+        }
+    }
+}
+
+/// Returns prose as one line, without its named parts and its marks for bold type and code. The
+/// Markdown parser would do that too, but a story's first visit would then have to download it.
+fn without_markup(text: &str) -> String {
+    let words = match stage::parse_sentence(text) {
+        Some(phrases) => phrases.into_iter().map(|phrase| phrase.text).collect(),
+        None => text.to_owned(),
+    };
+    let words = words.replace("**", "").replace('`', "");
+    Vec::from_iter(words.split_whitespace()).join(" ")
 }
 
 /// Reads the fields that a stage's goal and a task have in common. The caller finishes `fields`.

@@ -142,6 +142,7 @@ impl Section {
         }
         let mut outline =
             StageOutline { shows_summary, ..stage::read(&fields, &self.outline, &inherited) };
+        outline.goal = step.goal.as_ref().map(SceneGoal::outline);
 
         if self.outline.is_live {
             outline.setup = setup_commands(&step);

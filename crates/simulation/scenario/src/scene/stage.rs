@@ -193,7 +193,7 @@ pub fn plain_sentence(text: &str) -> String {
 }
 
 /// Splits a sentence at each `[words](PART)`. Any other bracket is ordinary text.
-fn parse_sentence(mut rest: &str) -> Option<Vec<Phrase>> {
+pub(super) fn parse_sentence(mut rest: &str) -> Option<Vec<Phrase>> {
     let plain = |text: &str| Phrase { text: text.into(), parts: Vec::new() };
     let mut phrases = Vec::new();
 

@@ -87,6 +87,20 @@ fn placeholders_have_the_values_of_the_run() {
 }
 
 #[test]
+fn a_player_without_an_article_gets_the_reply_as_plain_text() {
+    let success = "'A [**Pod**](pod/*) lost `{failed|request|requests}`.'";
+    let scene =
+        Scene::parse(&file("", &format!("solution: kubectl create cm a, success: {success}")));
+    let scene = scene.unwrap();
+    let mut rehearsal = StoryRehearsal::start(&scene).unwrap();
+    rehearsal.show();
+
+    let goal = scene.outline.steps[0].stages[0].goal.as_ref().unwrap();
+    let reply = goal.reply(rehearsal.statuses.last().unwrap());
+    assert_eq!(reply.as_deref(), Some("A Pod lost 0 requests."));
+}
+
+#[test]
 fn an_action_that_would_change_nothing_is_left_out() {
     let stage =
         "run: [{fix: {node: node-1}}, 'kubectl delete cm {first}', {fail: {node: node-2}}],";
