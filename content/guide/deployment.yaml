@@ -84,7 +84,7 @@ scene:
     stages:
     - text: The [Deployment](deployment/default/shop) keeps three [Pods](pod/default/shop-*) running.
       passage: |
-        A Pod on its own stays deleted, so your [Deployment](deployment/default/shop) is back, with [three of them](pod/default/shop-*).
+        A Pod on its own stays deleted, so your [Deployment](deployment/default/shop) is back, with [three Pods](pod/default/shop-*).
 
         This time you'll find out how it counts, and then you'll fool it. First, a warm-up.
       view: {diagram: shop, focus: service/shop}

@@ -81,7 +81,7 @@ scene:
         - `apiVersion` says which version of the format the file is written in.
         - `kind` says what you're describing, such as a Pod or a Service.
         - `metadata` has [its name](pod/default/shop), and here a label by which the Service finds it.
-        - `spec` is your wish.
+        - `spec` is your wish for this object, its desired state.
       listing: shop.yaml
       show: [all]
       goal:

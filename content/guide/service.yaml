@@ -106,13 +106,13 @@ scene:
         - {expect: {kind: Pod, metadata: &live {labels: {app: shop}, deletionTimestamp: null}, status: *ready}}
         - {expect: {kind: Pod, metadata: {labels: {app: shop}, $original: true}}, atLeast: 0, atMost: 0, hold: 3s}
         success: >-
-          The Deployment did its part, and a new Pod opened at {podAddress}. The customers went on lining up at the old address,
-          where there was nothing at all.
+          The Deployment did its part, but a new Pod gets a new IP address. The customers went on lining up at the old one, where
+          there was nothing at all.
         solution: &deletePod kubectl delete pod {pod}
     - text: The [customers](customers) need an address that outlives any Pod.
       passage: >-
         This manifest is the cure, and it names no Pod and no IP address. Like a Deployment, a Service finds its Pods with a
-        selector.
+        selector. Customers connect to its `port`, and it passes them on to the `targetPort` of a Pod.
       listing: service.yaml
       show: [all]
       checks:

@@ -275,7 +275,8 @@ scene:
       - text: Announce the new copy
         run: kubectl set env deployment/customers -n street SHOP={secondAddress}:8080
       - text: Invent an address
-        run: &addService [kubectl apply -f service.yaml, kubectl set env deployment/customers -n street SHOP=10.96.0.80]
+        # kube-proxy takes up to a second to learn of the Service.
+        run: &addService [kubectl apply -f service.yaml && sleep 1, kubectl set env deployment/customers -n street SHOP=10.96.0.80]
       checks:
       - {expect: {kind: Pod, metadata: {namespace: street}, spec: {containers: [{env: [{value: 10.96.0.80}]}]}, status: *ready}, hold: 3s}
       - expect: {kind: Deployment, metadata: {name: customers, namespace: street}, spec: {template: {spec: {containers: [{env: [{value: 10.96.0.80}]}]}}}}
@@ -311,6 +312,9 @@ scene:
         hints:
         - when: {expect: {kind: Pod, metadata: *copy}, atLeast: 4}
           text: That's more than three. Throw one away with its trash button.
+        - &noCopyLeft
+          when: {expect: {kind: Pod, metadata: {labels: {app: shop}}}, atLeast: 0, atMost: 0}
+          text: That was your last copy, so there's nothing left to copy. Choose **Show me**, and I'll set you up again.
         solution:
         - kubectl delete pod {doubles}
         - &fillEmptyNode >-
@@ -323,6 +327,7 @@ scene:
           - >-
             kubectl run {name} --image=shop:v1 --labels=app=shop --overrides='{"spec":{"nodeName":"node-1"}}'
           reply: That's more than three
+        - {run: kubectl delete pods -l app=shop, reply: That was your last}
     - text: Computer 2 has failed.
       show: [all]
       handles: *byHand
@@ -336,6 +341,7 @@ scene:
         hints:
         - when: {expect: {kind: Pod, metadata: *copy, spec: {nodeName: {$not: node-2}}}, atLeast: 4}
           text: Too many. The accountant will have questions.
+        - *noCopyLeft
         solution:
         - kubectl delete pod {surplusWithout2}
         - &replaceSecond >-
@@ -355,6 +361,7 @@ scene:
         - when: {expect: {kind: Pod, metadata: *copy}, atLeast: 4}
           after: 8s
           text: You have more than three copies, and you're paying for all of them.
+        - *noCopyLeft
         solution:
         - kubectl delete pod {surplus}
         - &addMissing >-
@@ -374,11 +381,12 @@ scene:
         hints:
         - when: {expect: {kind: Pod, metadata: *copy, spec: {nodeName: {$not: node-3}}}, atLeast: 4}
           text: That's too many, even at this hour.
+        - *noCopyLeft
         success:
         - when: {expect: {kind: Pod, metadata: {labels: {app: shop}, $original: false}}, atLeast: 0, atMost: 0}
           text: >-
-            You were lucky, because you still had three, but you had to get up and look. All night, the job was the same three
-            steps: count the copies, compare that with the number you want, and repair the difference. It's dull work, and dull work
+            You were lucky: your copies were on the other computers. But you had to get up and look. All night, the job was the same
+            three steps: count the copies, compare that with the number you want, and repair the difference. It's dull work, and dull work
             is what programs are for.
         - text: >-
             Good morning. All night, the job was the same three steps: count the copies, compare that with the number you want,
@@ -464,7 +472,9 @@ scene:
             - component: {name: kubelet, node: node-3, is: stopped}
           text: All right, you win. Not even Kubernetes can run a shop on no computers. Give it two of them back.
         - when: {expect: {kind: Pod, metadata: *copy, status: &unschedulable {conditions: [{type: PodScheduled, reason: Unschedulable}]}}, hold: 1s}
-          text: Kubernetes wants to start a replacement, but has found no node with room for it. Plug one back in.
+          text: >-
+            Kubernetes wants to start a replacement, but every node is either full or marked as unusable, which it calls a taint.
+            Plug one back in.
         - when:
             all:
             - any: *eachNodeOff
@@ -472,8 +482,8 @@ scene:
             - expect: {kind: Pod, metadata: {labels: {app: shop}, $original: true}, status: {conditions: [{type: Ready, status: "False"}]}}
           speed: 30
           text: >-
-            Now it has noticed, and the Service sends no more customers there. But the node might only be rebooting, so by
-            default Kubernetes gives it five minutes. I'm running the clock ahead.
+            Kubernetes has noticed the silent node, so the Service sends no more customers there. But the node might only be
+            rebooting, so by default it gets five minutes to come back. I'm running the clock ahead.
         - when: {all: [{any: *eachNodeOff}, {expect: *silentNode}], hold: 10s}
           text: Kubernetes has noticed, and has nothing to replace. Pick a node that has a Pod on it.
         - when: {any: *eachNodeOff}
@@ -749,7 +759,7 @@ scene:
         success:
         - text: >-
             This time you won. Your wish still said three, and no one was reading it. No one updated the Service's list either,
-            so it kept a place for the Pod that had gone, and turned away {failed|customer|customers}.
+            so it kept sending people to what you had deleted, and you had lost {failed|customer|customers} by the time I looked.
           checks:
           - {history: {event: Deleted, kind: Pod, selector: app=shop}}
           - {expect: {kind: Pod, metadata: {labels: {app: shop}, $original: false}}, atLeast: 0, atMost: 0}
@@ -840,7 +850,7 @@ scene:
         - {after: 40s, text: "Twenty seconds to go, and you're at {percent}%."}
         - {after: 30s, text: "Halfway, and you're at {percent}%."}
         - {after: 15s, text: "Forty-five seconds to go, and you're at {percent}%."}
-        - {after: 1s, text: The clock is running. Watch the nodes.}
+        - {after: 1s, text: Here we go. Watch the nodes.}
         success: >-
           Time! You served {served} of {requests|customer|customers}, for a score of **{percent}%**. Spare Pods help, and so does a
           quick hand on the plug.

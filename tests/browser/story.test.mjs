@@ -37,7 +37,9 @@ test("a handle passes the first goal, the reply has the run's number, and Replay
   assert.equal(await goal(page, 1).isVisible(), false);
 
   await page.getByRole("button", { name: "Pause" }).click();
+  await page.getByText("The cluster is paused.").waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.getByText("The cluster is paused.").waitFor({ state: "hidden" });
   await page.frameLocator("#figure iframe").locator(".handle").click();
   await passed(page, 0);
   assert.match(await goal(page, 0).locator(".reply [data-value]").textContent(), /^\d+ customer/);

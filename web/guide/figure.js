@@ -161,12 +161,15 @@ export class Figure {
   #togglePause() {
     const isPaused = this.#pause.classList.contains("is-paused");
     this.reportRefusal(isPaused ? this.cluster.play() : this.cluster.pause());
+    // A handle still works, but has no visible effect until the clock runs.
+    if (!isPaused) this.report(this.#status.dataset.paused);
   }
 
   /** @param {boolean} isPlaying */
   #showClock(isPlaying) {
     if (this.#pause.classList.contains("is-paused") !== isPlaying) return;
     this.#pause.classList.toggle("is-paused", !isPlaying);
+    if (isPlaying && this.#status.textContent === this.#status.dataset.paused) this.report();
     find("span", this.#pause).textContent = this.#pause.dataset[isPlaying ? "pause" : "play"] ?? "";
   }
 

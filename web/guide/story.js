@@ -226,7 +226,7 @@ export class Story {
     this.#sendWaitingPress();
     this.#draw();
 
-    if (hasNewReply && isInView && (goal.wasPressed || this.#figure.hasFocus)) goal.replies.reveal();
+    if (hasNewReply && isInView && this.#isActingOn(stage)) goal.replies.reveal();
     if (status.state === "passed" && stage === this.#lastGoal) markRead();
     if (!goal.isFinished || stage < this.#reached) return;
 
@@ -234,6 +234,15 @@ export class Story {
     this.#openStageWithoutText();
     if (isAbove) this.#followScroll();
     else if (stage === this.#reached) this.#openAfterReading(goal);
+  }
+
+  /**
+   * Returns whether the reader has begun a stage's goal, which includes starting it with the previous goal's button.
+   * @param {number} stage
+   */
+  #isActingOn(stage) {
+    const followsPress = !this.#passages[stage].querySelector(".words") && this.#goals[stage - 1]?.wasPressed;
+    return this.#goals[stage]?.wasPressed || followsPress || this.#figure.hasFocus;
   }
 
   #openStageWithoutText() {

@@ -35,6 +35,7 @@ course-guide-failed = Der Cluster ist nicht gestartet, daher ist dies ein Standb
 course-guide-to-figure = Zur Abbildung
 course-guide-to-text = Zurück zum Text
 course-guide-pause = Anhalten
+course-guide-paused = Der Cluster ist angehalten.
 course-guide-play = Fortsetzen
 course-guide-replay = Wiederholen
 course-guide-showing = Wird für dich erledigt:

@@ -35,6 +35,7 @@ course-guide-failed = The cluster didn't start, so this is a still picture. Relo
 course-guide-to-figure = Go to the figure
 course-guide-to-text = Go back to the text
 course-guide-pause = Pause
+course-guide-paused = The cluster is paused.
 course-guide-play = Play
 course-guide-replay = Replay
 course-guide-showing = Doing it for you:

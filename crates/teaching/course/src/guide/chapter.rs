@@ -173,12 +173,13 @@ fn scene_figure(entry: &Entry<'_>, first: &Passage<'_>) -> String {
 pub(super) fn live_figure(attributes: &str, plate: &str) -> String {
     format!(
         r#"<section id="figure" tabindex="-1" aria-label="{label}"><orrery-cluster bare {attributes}>{plate}</orrery-cluster>
-<div class="figure-bar"><p id="figure-status" role="status" data-loading="{loading}" data-failed="{failed}" data-solved="{solved}"></p>
+<div class="figure-bar"><p id="figure-status" role="status" data-loading="{loading}" data-failed="{failed}" data-paused="{paused}" data-solved="{solved}"></p>
 <button type="button" id="pause" data-pause="{pause}" data-play="{play}"><span>{pause}</span></button><button type="button" id="replay"><span>{replay}</span></button></div>
 <progress aria-label="{loading}" value="0"></progress><button type="button" id="to-text" class="skip-link">{back}</button></section>"#,
         label = t!("course-guide-figure"),
         loading = t!("course-guide-loading"),
         failed = t!("course-guide-failed"),
+        paused = t!("course-guide-paused"),
         solved = t!("course-guide-solved"),
         pause = t!("course-guide-pause"),
         play = t!("course-guide-play"),
