@@ -532,7 +532,7 @@ scene:
         - {text: Add a fourth Pod, run: &addPod kubectl scale deployment shop --replicas=4}
         - {text: Go back to version 1, run: &undo "kubectl rollout undo deployment {broken}"}
         checks:
-        - {expect: {kind: Pod, metadata: *copy, spec: &v1 {containers: [{image: "shop:v1"}]}, status: *ready}, atLeast: 3}
+        - {expect: {kind: Pod, metadata: *copy, spec: &v1 {containers: [{image: "shop:v1"}]}, status: *ready}, atLeast: 3, hold: 2s}
         - {expect: {kind: Pod, metadata: {labels: {app: shop}}, spec: *v2}, atLeast: 0, atMost: 0}
         hints:
         - when: {all: [{ran: kubectl delete pods}, &fourBroken {expect: {kind: Deployment, metadata: {name: shop}, spec: {replicas: 4, template: {spec: *v2}}}}]}
