@@ -62,7 +62,7 @@ function own(tag, kind, name) {
 const page = text("index.html")
   .replace(/(http-equiv="Content-Security-Policy" content=)"[^"]*"/, (_, before) => `${before}"${POLICY}"`)
   .replace(/<link rel="([\w-]+)" [^>]*href="\.\/([^"]+)">/g, own)
-  .replace(/<a href="guide\/">.*\n/, "")
+  .replace(/<a href="guide\/story\/">.*\n/, "")
   .replace(/<script type="module" src="[^"]*"><\/script>\n/, "")
   .replace("</body>", () => `${inside.join("")}</body>`);
 const outside = /(?:src|href)="(?!data:|#)[^"]*"/.exec(page.replace(/<script[\s\S]*?<\/script>/g, ""));
