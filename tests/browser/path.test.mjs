@@ -48,7 +48,8 @@ test("Next leads from the story through the core, and Learn and the guide show t
     const incident = lessonFile(unit.incident);
     await advanceUntil(page, page.getByRole("heading", { name: incident.title }));
     await press(page, "Solution");
-    await page.locator(".solution .run").click();
+    await page.locator(".solution .run").waitFor();
+    for (const button of await page.locator(".solution :is(.change button, .run)").all()) await button.click();
     await advanceUntil(page, next);
     await next.click();
     done.push(`${base}guide/${unit.chapter}/`, incident.title);

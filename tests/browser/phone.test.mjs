@@ -46,8 +46,8 @@ test("on a phone", async (t) => {
   const opened = await play("", PHONE);
   const { page, items } = opened;
 
-  await t.test("the first screen says what Orrery is, and offers the guide", async () => {
-    await checkWithin(page, '#dock-terminal a:has-text("guide")', "#dock-terminal");
+  await t.test("the first screen says what Orrery is, and offers the story", async () => {
+    await checkWithin(page, '#dock-terminal a:has-text("story")', "#dock-terminal");
   });
 
   await t.test("the tour's command needs no scrolling", async () => {
