@@ -157,6 +157,7 @@ test("the share dialog makes a class link of the lesson that runs", async () => 
   await press(teacher.page, "Class link");
   const link = await teacher.page.getByRole("textbox", { name: "Class link" }).inputValue();
   assert.match(link, /#class\/lesson\/does-not-start$/);
+  await teacher.page.waitForFunction(() => document.querySelector("#class-link").getBoundingClientRect().bottom <= innerHeight);
   await teacher.release();
   const pupil = await open(fragment(link));
   await pupil.page.getByLabel("Name", { exact: true }).fill("Anna");

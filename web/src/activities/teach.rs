@@ -57,8 +57,7 @@ impl TeachProps {
 pub fn Teach(props: &TeachProps) -> Html {
     let bus = use_context::<Bus>().expect("the app provides the bus");
 
-    let came_to_assign = props.share.lesson.is_some() || props.share.fragment.is_some();
-    use_effect_with(came_to_assign, |came_to_assign| {
+    use_effect_with(props.share.has_assignment(), |came_to_assign| {
         if *came_to_assign {
             focus(".invite");
         }

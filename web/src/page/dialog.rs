@@ -77,6 +77,13 @@ pub struct ShareState {
     pub board: Rc<Board>,
 }
 
+impl ShareState {
+    /// Returns whether there is a lesson or a cluster to make a class link of.
+    pub fn has_assignment(&self) -> bool {
+        self.lesson.is_some() || self.fragment.is_some()
+    }
+}
+
 /// An action that opens or closes a dialog.
 #[derive(Clone, Debug)]
 pub enum DialogAction {

@@ -17,7 +17,7 @@ use crate::kit::icon;
 use crate::kit::select::Select;
 use crate::page::{Bus, ShareState};
 use crate::places::share::qr_code;
-use crate::platform::dom::input_value;
+use crate::platform::dom::{input_value, scroll_to_first};
 use crate::runs::location;
 use crate::widgets::buttons::CopyButton;
 use link::{Target, invite_url};
@@ -102,6 +102,13 @@ pub fn ClassLinkForm(props: &ClassLinkFormProps) -> Html {
     use_effect_with(assigned_link, move |link| {
         if let Some(link) = link {
             onassign.emit(link.to_string());
+        }
+    });
+
+    // The link arrives after the form has taken the focus, and would appear below the screen's edge.
+    use_effect_with(props.share.has_assignment() && link.is_some(), |is_awaited| {
+        if *is_awaited {
+            scroll_to_first(".invite");
         }
     });
 
