@@ -26,7 +26,7 @@ fn a_scene_that_cannot_be_played_is_named() {
     for (name, expected) in [
         ("volumez", "README.md, line 2: There is no scene named \"volumez\"."),
         ("deployment/9", "README.md, line 2: \"9\" doesn't select steps"),
-        ("gone.yaml", "README.md, line 2: The scene file \"gone.yaml\" isn't"),
+        ("gone.yaml", "README.md, line 2: The scene file \"gone.yaml\" wasn't opened"),
     ] {
         let text = format!("# Storage\n<!-- scene: {name} -->\n\nText.\n");
         check_omission(&files(&[("README.md", text.as_str())]), expected);

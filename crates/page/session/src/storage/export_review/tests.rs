@@ -380,7 +380,7 @@ fn a_link_with_notes_has_the_scene_files_that_they_name() {
     let recipient = recipient_of(review.changed_link.unwrap());
     let tutorial = format!("{:?}", recipient.tutorial);
     assert!(
-        tutorial.contains("Labels and selectors") && !tutorial.contains("isn't beside"),
+        tutorial.contains("Labels and selectors") && !tutorial.contains("wasn't opened"),
         "{tutorial}"
     );
 }
@@ -458,7 +458,7 @@ fn a_shared_file_follows_the_choices_for_the_link() {
         let recipient = recipient_of(check_shared_file(from_start, choices.clone(), &expected));
         let tutorial = format!("{:?}", recipient.tutorial);
         assert!(
-            tutorial.contains("mark-notes") && !tutorial.contains("isn't beside"),
+            tutorial.contains("mark-notes") && !tutorial.contains("wasn't opened"),
             "{tutorial}"
         );
     }
