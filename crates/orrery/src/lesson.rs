@@ -12,6 +12,7 @@ use std::time::Instant;
 
 use anyhow::{Context as _, Result, ensure};
 use api::Json;
+use base::text::count_with_noun;
 use clap::Subcommand;
 use course::site::{COURSE_FOLDER, LISTING_FILE, SKIPPED_FOLDERS};
 use mutation::{Scope, Variants};
@@ -111,8 +112,7 @@ fn check(paths: &[PathBuf], json: bool, depth: Depth) -> Result<ExitCode> {
     } else {
         checked.iter().for_each(Checked::print);
         let (count, took) = (checked.len(), begun.elapsed().as_secs_f64());
-        let noun = if count == 1 { "lesson" } else { "lessons" };
-        println!("{count} {noun}, {} valid, in {took:.1} s", count - flawed);
+        println!("{}, {} valid, in {took:.1} s", count_with_noun(count, "lesson"), count - flawed);
     }
     Ok(if flawed == 0 { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
@@ -277,16 +277,15 @@ impl Checked {
         match &self.validation {
             Err(why) => println!("{name}: {why}"),
             Ok(validation) if validation.findings.is_empty() => {
-                let count = |count: usize, noun: &str| {
-                    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-                };
-                let mut parts =
-                    vec![count(validation.steps, "step"), count(validation.hints, "hint")];
+                let mut parts = vec![count_with_noun(validation.steps, "step")];
+                if validation.hints > 0 {
+                    parts.push(count_with_noun(validation.hints, "hint"));
+                }
                 if validation.wrong > 0 {
-                    parts.push(count(validation.wrong, "wrong solution"));
+                    parts.push(count_with_noun(validation.wrong, "wrong solution"));
                 }
                 if validation.variants > 0 {
-                    parts.push(count(validation.variants as usize, "variant"));
+                    parts.push(count_with_noun(validation.variants, "variant"));
                 }
                 println!("{name}: valid, {}", parts.join(", "));
             }

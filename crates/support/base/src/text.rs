@@ -1,6 +1,7 @@
-//! String operations for the hot paths of the simulator.
+//! String operations that several crates share, most of them for the hot paths of the simulator.
 
 use std::cmp::Ordering;
+use std::fmt::Display;
 
 use crate::Str;
 
@@ -71,9 +72,22 @@ pub fn push_hex(out: &mut String, number: u64, digits: u32) {
     }
 }
 
+/// Formats a count with an English noun whose plural ends in "s", such as `1 step` or `2 steps`.
+pub fn count_with_noun(count: impl Display, noun: &str) -> String {
+    let count = count.to_string();
+    let ending = if count == "1" { "" } else { "s" };
+    format!("{count} {noun}{ending}")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_one_takes_the_singular() {
+        let counted = [0, 1, 11].map(|count| count_with_noun(count, "step"));
+        assert_eq!(counted, ["0 steps", "1 step", "11 steps"]);
+    }
 
     #[test]
     fn compares_like_the_standard_library() {

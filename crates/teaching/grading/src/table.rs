@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use base::Duration;
+use base::text::count_with_noun;
 use protocol::{ClassReport, Graded, Micros, StepResult, StudentTotal};
 use scenario::format_span;
 
@@ -53,11 +54,11 @@ pub fn table(report: &ClassReport) -> String {
             "rejected".to_owned()
         } else {
             format!(
-                "{} of {} in {}, {} commands. {}",
+                "{} of {} in {}, {}. {}",
                 graded.done,
                 graded.steps,
                 seconds(graded.took),
-                graded.deeds,
+                count_with_noun(graded.deeds, "command"),
                 graded.missing
             )
         };
@@ -72,7 +73,8 @@ pub fn table(report: &ClassReport) -> String {
         }
     }
     let solved = report.all.iter().filter(|graded| graded.is_solved()).count();
-    let _ = writeln!(text, "{} submissions, {solved} solved", report.all.len());
+    let submissions = count_with_noun(report.all.len(), "submission");
+    let _ = writeln!(text, "{submissions}, {solved} solved");
     for place in &report.stopped {
         let (count, names) = (place.names.len(), place.names.join(", "));
         let _ = writeln!(

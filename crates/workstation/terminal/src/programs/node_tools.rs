@@ -96,6 +96,5 @@ pub(super) fn in_words(duration: Duration) -> String {
     let seconds = duration.as_secs().max(0);
     let (size, unit) =
         UNITS.into_iter().find(|(size, _)| seconds >= *size).unwrap_or((1, "second"));
-    let count = seconds / size;
-    format!("{count} {unit}{}", if count == 1 { "" } else { "s" })
+    base::text::count_with_noun(seconds / size, unit)
 }
