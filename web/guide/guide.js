@@ -2,10 +2,12 @@
 // The script of the guide's pages. It runs before the body is parsed, so the layout and the theme never change after the first paint.
 import { Chapter } from "./chapter.js";
 import { keepPosition } from "./position.js";
+import { prefetchSceneModule } from "./prefetch.js";
 import { trackProgress } from "./progress.js";
 import { Story } from "./story.js";
 
-const ELEMENT_URL = new URL("../embed/orrery.js", /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
+const SITE = new URL("../", /** @type {HTMLScriptElement} */ (document.currentScript).src);
+const ELEMENT_URL = new URL("embed/orrery.js", SITE).href;
 
 /** Uses the theme that the reader has chosen in the playground, if any. */
 function applySavedTheme() {
@@ -36,7 +38,9 @@ addEventListener("DOMContentLoaded", () => {
   keepPosition();
   // A link to a heading of the closing text shows only that text. See `path.css`.
   if (document.getElementById(location.hash.slice(1))?.matches(".outro > h2")) return;
+  if (!document.querySelector(".has-cluster")) return;
 
-  if (document.querySelector(".story.has-cluster")) new Story(ELEMENT_URL);
-  else if (document.querySelector(".has-cluster")) new Chapter(ELEMENT_URL);
+  if (document.querySelector(".story")) new Story(ELEMENT_URL);
+  else new Chapter(ELEMENT_URL);
+  prefetchSceneModule(SITE);
 });

@@ -21,6 +21,10 @@ pub fn assets(site: &Files, pack: Pack) -> Result<Files> {
 
     // It blocks rendering, so it can't be a module. The function keeps its names out of the window.
     let script = format!("(() => {{\n{}}})();", editor::with_imports("web/guide/guide.js")?);
+    let scene_module = site.keys().find(|name| name.starts_with("web_scene-"));
+    let scene_module = format!("{:?}", scene_module.map_or("", String::as_str));
+    let script = replace_once(&script, "\"SCENE_MODULE\"", &scene_module)?;
+
     let icon =
         site.keys().find(|name| name.starts_with("icon-512")).context("the icon is missing")?;
 
