@@ -13,10 +13,9 @@ import sirv from "sirv";
 import { WAIT_MS_MAX } from "../browser/clock.mjs";
 import { close, launch } from "../browser/harness.mjs";
 
-/** Slidev 53 needs Node.js 22. */
-const TOOLS = ["reveal.js@6.0.2", "@slidev/cli@52.20.1", "@slidev/theme-default@0.25.0"];
-/** This pins their dependencies too, some of which have begun to ask for Node.js 22. */
-const PUBLISHED_BEFORE = "2027-01-05";
+const TOOLS = ["reveal.js@6.0.2", "@slidev/cli@53.5.1", "@slidev/theme-default@0.25.0"];
+/** This pins their dependencies too. */
+const PUBLISHED_BEFORE = "2027-01-08";
 
 const SCENE = `apiVersion: orrery.dev/v1
 kind: Scenario

@@ -18,7 +18,7 @@ runs:
     # The native binary needs Node.js too, to bundle the files for Node.js programs.
     - uses: actions/setup-node@v6
       with:
-        node-version: 24
+        node-version: 26
         cache: npm
         cache-dependency-path: |
           package-lock.json

@@ -15,10 +15,10 @@ struct Tool {
 
 const CARGO_DENY: Tool = Tool { package: "cargo-deny", version: "0.19.0" };
 
-const TRUNK: Tool = Tool { package: "trunk", version: "0.21.14" };
+const TRUNK: Tool = Tool { package: "trunk", version: "0.22.1" };
 
-/// The major and minor version that ESLint needs.
-const NODE_MIN: [u32; 2] = [20, 19];
+/// The major version that `engines` in `package.json` asks for.
+const NODE_MIN: u32 = 26;
 const NPM_LOCK: &str = "package-lock.json";
 /// A copy of the lock file that the installed packages came from.
 const INSTALLED_NPM_LOCK: &str = "node_modules/.installed-lock.json";
@@ -122,8 +122,7 @@ pub fn node() -> Result<()> {
          https://learn.microsoft.com/windows/wsl/install"
     );
 
-    let [major, minor] = NODE_MIN;
-    let advice = format!("Node.js {major}.{minor} or later is needed; see https://nodejs.org");
+    let advice = format!("Node.js {NODE_MIN} or later is needed; see https://nodejs.org");
     let version = process::output(process::command("node").arg("--version"));
     let version = version.with_context(|| advice.clone())?;
     ensure!(is_supported_node(&version), "{advice} (found {})", version.trim());
@@ -134,8 +133,8 @@ pub fn node() -> Result<()> {
 }
 
 fn is_supported_node(version: &str) -> bool {
-    let numbers = version.trim_start_matches('v').split('.');
-    numbers.map_while(|number| number.parse::<u32>().ok()).ge(NODE_MIN)
+    let major = version.trim_start_matches('v').split('.').next().unwrap_or_default();
+    major.parse().is_ok_and(|major: u32| major >= NODE_MIN)
 }
 
 /// Installs the npm packages, unless `package-lock.json` is unchanged since the last install.
@@ -258,7 +257,7 @@ mod tests {
 
     #[test]
     fn compares_node_versions_by_number() {
-        let versions = ["v20.9.0\n", "v20.19.0\n", "v24.0.1\n", "unknown"];
+        let versions = ["v8.17.0\n", "v26.0.0\n", "v100.0.1\n", "unknown"];
         assert_eq!(versions.map(is_supported_node), [false, true, true, false]);
     }
 }

@@ -48,9 +48,7 @@ pub fn check(options: &Options, report: &mut Report) -> Result<()> {
     match options.browser_coverage() {
         Coverage::All => run(options, report, all_files, None),
         Coverage::Others => {
-            // Node 20 has no `--test-skip-pattern`. A test also runs if its parent matches, so the
-            // pattern must match neither the root's name nor an empty one.
-            let filter = format!("--test-name-pattern=^(?!<root>$|{is_main_use}).");
+            let filter = format!("--test-skip-pattern={is_main_use}");
             run(options, report, all_files, Some(filter))
         }
         Coverage::MainUses => {

@@ -64,8 +64,7 @@ pub fn test_runner_with_timeout(dirs: &[&str], timeout: Duration) -> Result<Comm
     Ok(node)
 }
 
-/// Installs the tests' packages and lists the test files in `dirs`. Node 20 doesn't accept globs,
-/// and later versions don't accept directories.
+/// Installs the tests' packages and lists the test files in `dirs`.
 pub fn test_files(dirs: &[&str]) -> Result<Vec<PathBuf>> {
     tools::node_packages()?;
     let mut files = Vec::new();

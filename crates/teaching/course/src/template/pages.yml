@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       # The package isn't on the npm registry, so the repository has a copy.
       - name: Install Orrery
         run: |
