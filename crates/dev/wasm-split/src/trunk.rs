@@ -4,7 +4,7 @@ use anyhow::{Context, Result, bail};
 use wasm_bindgen_cli_support::Bindgen;
 
 /// The version of `wasm-bindgen-cli-support`. Trunk accepts only the one in `Trunk.toml`.
-const VERSION: &str = "0.2.130";
+const VERSION: &str = "0.2.132";
 
 /// Generates the bindings that the program's arguments ask for.
 pub fn run() -> Result<()> {

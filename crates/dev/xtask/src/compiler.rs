@@ -96,8 +96,13 @@ pub fn wrap(compiler: &OsStr, args: &[OsString]) -> Result<ExitCode> {
 }
 
 fn is_test_or_example(args: &[OsString]) -> bool {
-    args.iter().any(|arg| arg == "--test")
-        || value_of("--out-dir", args).is_some_and(|dir| Path::new(dir).ends_with("examples"))
+    // Cargo names only our own source files by relative paths.
+    let is_example = |path: &Path| {
+        path.is_relative()
+            && path.extension().is_some_and(|extension| extension == "rs")
+            && path.iter().any(|folder| folder == "examples")
+    };
+    args.iter().any(|arg| arg == "--test" || is_example(Path::new(arg)))
 }
 
 /// Returns the directory of the incremental cache, if this compilation should use it. `setting` is
@@ -134,9 +139,9 @@ mod tests {
         let check =
             |line, expected| assert_eq!(is_test_or_example(&split(line)), expected, "{line}");
 
-        check("src/lib.rs --test --out-dir target/debug/deps", true);
-        check("examples/scene.rs --crate-type bin --out-dir target/debug/examples", true);
-        check("src/lib.rs --crate-type lib --out-dir examples/orrery/target/debug/deps", false);
+        check("web/src/main.rs --test", true);
+        check("crates/page/session/examples/scene.rs --crate-type bin", true);
+        check("/examples/.cargo/serde/src/lib.rs --crate-type lib", false);
         check("-vV", false);
     }
 

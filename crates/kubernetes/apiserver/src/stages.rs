@@ -216,7 +216,7 @@ impl ApiServer {
 
     pub(crate) fn begin_report(&mut self, report: RequestReport) {
         let is_noise = report.kind.is_some_and(|kind| matches!(kind.kind, "Lease" | "Event"));
-        *self.reporter.open.get_mut() = Some(report).filter(|_| !is_noise);
+        *self.reporter.open.get_mut() = (!is_noise).then_some(report);
     }
 
     /// Begins the report of a component's request.

@@ -96,7 +96,7 @@ mod tests {
             let mut file = zip.by_index(at).unwrap();
             let mut text = String::new();
             file.read_to_string(&mut text).unwrap();
-            files.insert(file.name().to_owned(), text);
+            files.insert(file.name().unwrap().into_owned(), text);
         }
         files
     }
@@ -109,7 +109,8 @@ mod tests {
         std::fs::write(folder.join("page/late/a lesson@1.yaml"), "kind: Lesson").unwrap();
         let (page, output) = (folder.join("page"), folder.join("lesson.zip"));
         let (lesson, no_hints, no_solution) = (lesson.to_owned(), true, false);
-        main(&Args { lesson, page, output: output.clone(), no_hints, no_solution }).unwrap();
+        let args = Args { lesson, page, output: output.clone(), no_hints, no_solution };
+        assert_eq!(main(&args).unwrap(), ExitCode::SUCCESS);
         let package = std::fs::read(output).unwrap();
         std::fs::remove_dir_all(folder).unwrap();
         unzipped(package)

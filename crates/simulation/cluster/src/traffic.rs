@@ -144,12 +144,10 @@ impl Cluster {
             let is_running = process.running;
             match &mut process.body {
                 Body::Proxy(component) => proxy = Some(component),
-                Body::Dns(component) => dns = Some(&mut **component).filter(|_| is_running),
+                Body::Dns(component) => dns = is_running.then_some(&mut **component),
                 Body::Addon(component) => match &mut **component {
                     Addon::Policies(component) => policies = Some(component),
-                    Addon::Ingress(component) => {
-                        ingress = Some(&mut **component).filter(|_| is_running)
-                    }
+                    Addon::Ingress(component) => ingress = is_running.then_some(&mut **component),
                 },
                 _ => {}
             }

@@ -70,7 +70,7 @@ pub fn chapter(path: &str, files: &dyn Files) -> Chapter {
     // A site generator would show the front matter's title above the text.
     let title = title(&text, &templates).unwrap_or_else(|| title_from_path(path));
     let has_own_title = markdown::headings(&source).first().is_some_and(|(level, _)| *level == 1);
-    let heading = Some(&*title).filter(|_| fields.get("title").is_some() && !has_own_title);
+    let heading = (fields.get("title").is_some() && !has_own_title).then_some(&*title);
 
     let Parsed { mut nodes, slides, scene_names } =
         markdown::parse(head, &source, heading, path, &index);

@@ -342,9 +342,9 @@ impl Instance<'_> {
                 Reply::Values(args.iter().map(text).collect())
             }
             "mset" => {
-                for pair in args.chunks_exact(2) {
-                    let value = Value { kind: 's', until: 0, items: vec![pair[1].clone()] };
-                    keys.insert(pair[0].clone(), value);
+                for [key, text] in args.as_chunks().0 {
+                    let value = Value { kind: 's', until: 0, items: vec![text.clone()] };
+                    keys.insert(key.clone(), value);
                 }
                 self.is_changed = true;
                 Reply::Status("OK")
@@ -586,9 +586,9 @@ fn pairs(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
 
     Ok(match name {
         "hset" | "hmset" | "zadd" => {
-            for pair in args.chunks_exact(2) {
-                let (key, value) = if name == "zadd" { (1, 0) } else { (0, 1) };
-                put(items, &pair[key], pair[value].clone());
+            for [first, second] in args.as_chunks().0 {
+                let (key, value) = if name == "zadd" { (second, first) } else { (first, second) };
+                put(items, key, value.clone());
             }
             match name {
                 "hmset" => Reply::Status("OK"),
@@ -618,8 +618,8 @@ fn pairs(name: &str, args: &[String], items: &mut Vec<String>) -> Done {
         "hkeys" => Reply::List(items.iter().step_by(2).cloned().collect()),
         "hvals" => Reply::List(items.iter().skip(1).step_by(2).cloned().collect()),
         "zrange" => {
-            let score = |pair: &[String]| pair[1].parse::<f64>().unwrap_or(0.0);
-            let mut members: Vec<&[String]> = items.chunks_exact(2).collect();
+            let score = |pair: &[String; 2]| pair[1].parse::<f64>().unwrap_or(0.0);
+            let mut members: Vec<&[String; 2]> = items.as_chunks().0.iter().collect();
             base::sort::by(&mut members, |a, b| {
                 score(a).total_cmp(&score(b)).then(a[0].cmp(&b[0]))
             });

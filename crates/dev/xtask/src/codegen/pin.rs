@@ -31,7 +31,7 @@ pub(super) fn extract(upstream: &[u8]) -> Result<String> {
         "license": {"name": "Apache-2.0"},
         "title": "An extract of Kubernetes' api/openapi-spec/swagger.json, by The Kubernetes Authors",
         "version": kubernetes::FULL,
-        "x-original-sha256": format!("{:x}", Sha256::digest(upstream)),
+        "x-original-sha256": base::bytes::hex(&Sha256::digest(upstream)),
     });
 
     let mut entries = Vec::new();

@@ -23,7 +23,7 @@ fn end(world: &mut World, minute: i64, type_: &str) {
     let name = format!("tick-{}", Instant::START.unix_seconds() / 60 + minute);
     world.edit::<Job>("d", &name, |job| {
         let status = Arc::make_mut(&mut job.status);
-        status.completion_time = Some(at).filter(|_| type_ == "Complete");
+        status.completion_time = (type_ == "Complete").then_some(at);
         status.start_time = Some(at);
         status.conditions.push(api::batch::v1::JobCondition {
             type_: type_.into(),

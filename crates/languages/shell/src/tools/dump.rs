@@ -136,7 +136,7 @@ pub(super) fn xxd(invocation: &mut TextToolCall<'_>) -> Result<Done, Done> {
         }
         let digits: Vec<u32> = data.iter().filter_map(|c| char::from(*c).to_digit(16)).collect();
         let read: Vec<u8> =
-            digits.chunks_exact(2).map(|two| (two[0] << 4 | two[1]) as u8).collect();
+            digits.as_chunks().0.iter().map(|[high, low]| (high << 4 | low) as u8).collect();
         return Ok(ended(text(&read), missing));
     }
 

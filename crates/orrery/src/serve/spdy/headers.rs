@@ -21,7 +21,7 @@ const HAS_DICTIONARY: u8 = 0x20;
 /// Decompresses incoming header blocks.
 pub struct Reader {
     inflate: Box<DecompressorOxide>,
-    /// The most recent output, initialized with the dictionary.
+    /// The most recent output, which begins with the dictionary.
     window: Vec<u8>,
     at: usize,
     /// Whether the zlib header has been read.
@@ -30,10 +30,12 @@ pub struct Reader {
 
 impl Reader {
     pub fn new() -> Reader {
-        let mut window = dictionary::bytes();
-        let at = window.len();
-        window.resize(WINDOW, 0);
-        Reader { inflate: Box::default(), window, at, begun: false }
+        let window = vec![0; WINDOW];
+        let mut reader = Reader { inflate: Box::default(), window, at: 0, begun: false };
+
+        // `miniz_oxide` has no preset dictionaries, and only refers back to what it has decoded.
+        reader.unpack(&stored_block(&dictionary::bytes())).expect("a stored block is valid");
+        reader
     }
 
     /// Decodes the header block of one frame.
@@ -111,12 +113,14 @@ impl Writer {
         }
         // End with an empty block, because decoders only flush their output there.
         for part in plain.chunks(usize::from(u16::MAX)).chain([&[][..]]) {
-            let length = part.len() as u16;
-            block.push(0);
-            block.extend_from_slice(&length.to_le_bytes());
-            block.extend_from_slice(&(!length).to_le_bytes());
-            block.extend_from_slice(part);
+            block.extend(stored_block(part));
         }
         block
     }
+}
+
+/// Wraps up to 65,535 bytes in a deflate block that isn't compressed, and isn't the last.
+fn stored_block(bytes: &[u8]) -> Vec<u8> {
+    let length = bytes.len() as u16;
+    [&[0][..], &length.to_le_bytes(), &(!length).to_le_bytes(), bytes].concat()
 }

@@ -245,7 +245,7 @@ pub(super) async fn lose(fork: &mut Fork, name: Str, nodes: Vec<Str>) -> Outcome
         outcome.check(
             workload,
             CellState::Down(seconds),
-            Some(found).filter(|_| traffic.outage >= OUTAGE_MIN),
+            (traffic.outage >= OUTAGE_MIN).then_some(found),
         );
     }
     outcome

@@ -191,7 +191,7 @@ fn any_changed_character_is_noticed() {
     let link = bare("kind: Pod\nmetadata: {name: x}\n").to_fragment();
     for at in 1..link.len() {
         let old = link.as_bytes()[at];
-        for new in [b'A', b'5', b'_', b'.', b'z'] {
+        for new in *b"A5_.z" {
             if new == old {
                 continue;
             }

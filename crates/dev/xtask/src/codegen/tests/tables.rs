@@ -220,7 +220,7 @@ fn partial(edits: &mut Vec<String>, definitions: &Definitions) {
         }
     }
 
-    let checksum = &format!("{:x}", hasher.finalize())[..16];
+    let checksum = &base::bytes::hex(&hasher.finalize())[..16];
     if checksum != REVISED_FOR {
         for (path, which) in PARTIAL {
             edits.push(format!("{path}: add the new fields that {which}"));

@@ -81,8 +81,7 @@ impl Operation {
     }
 
     fn queue_steps(&mut self, is_absent: bool) {
-        let hooks =
-            |event| Some(Step::Hooks(HookRun::new(event))).filter(|_| !self.args.is("no-hooks"));
+        let hooks = |event| (!self.args.is("no-hooks")).then(|| Step::Hooks(HookRun::new(event)));
         let waits =
             self.args.text("wait").is_some_and(|mode| !matches!(mode, "false" | "hookOnly"));
         let wait = (waits || self.undoes_failure()).then_some(Step::Wait);
