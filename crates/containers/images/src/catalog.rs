@@ -167,8 +167,7 @@ impl Index {
     fn add(&mut self, yaml: &'static str) {
         let mut lines = yaml.lines();
         let name = lines.next().unwrap_or_default().trim_start_matches("- name: ");
-        let aliases =
-            lines.next().and_then(|line| line.strip_prefix("  aliases: [")?.strip_suffix(']'));
+        let aliases = lines.next().and_then(|line| line.strip_circumfix("  aliases: [", ']'));
 
         let position = self.entries.len();
         for name in aliases.into_iter().flat_map(|aliases| aliases.split(", ")).chain([name]) {

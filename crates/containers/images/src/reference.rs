@@ -190,7 +190,7 @@ fn is_host_and_port(text: &str) -> bool {
         _ => text,
     };
 
-    if let Some(address) = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+    if let Some(address) = host.strip_circumfix('[', ']') {
         return !address.is_empty() && address.chars().all(|c| c.is_ascii_hexdigit() || c == ':');
     }
     host.split('.').all(|label| {

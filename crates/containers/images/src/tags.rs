@@ -70,7 +70,7 @@ pub fn matches(pattern: &str, tag: &str) -> bool {
     match minimum.and_then(|oldest| Some((major_and_minor(oldest)?, patch(oldest).unwrap_or(0)))) {
         Some(oldest) => major_and_minor(tag)
             .is_none_or(|version| (version, patch(tag).unwrap_or(u32::MAX)) >= oldest),
-        None => match pattern.strip_prefix('*').and_then(|rest| rest.strip_suffix('*')) {
+        None => match pattern.strip_circumfix('*', '*') {
             Some(part) => tag.contains(part),
             None => matches_wildcard(pattern, tag),
         },

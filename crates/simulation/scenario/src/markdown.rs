@@ -313,7 +313,7 @@ fn guide_target(url: &str) -> Option<LinkTarget> {
 /// Returns the target of a lesson's link to a chapter of the guide, such as `guide/debugging/#chart`.
 fn chapter_target(url: &str) -> Option<LinkTarget> {
     let (page, anchor) = url.split_once('#').unwrap_or((url, ""));
-    let name = page.strip_prefix(protocol::GUIDE_FOLDER)?.strip_suffix('/')?;
+    let name = page.strip_circumfix(protocol::GUIDE_FOLDER, '/')?;
     let is_anchor = anchor.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     (is_anchor && crate::catalog::path().chapter(name).is_some())
         .then(|| LinkTarget::Guide(url.to_owned()))

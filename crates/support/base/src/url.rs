@@ -37,7 +37,7 @@ impl<'a> Url<'a> {
             Some((host, port)) if !host.contains(':') || host.ends_with(']') => (host, Some(port)),
             _ => (address, None),
         };
-        let host = host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host);
+        let host = host.strip_circumfix('[', ']').unwrap_or(host);
 
         Url { scheme, userinfo, address, host, port, path, query, fragment }
     }

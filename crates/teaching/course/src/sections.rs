@@ -34,7 +34,7 @@ pub(crate) struct Source<'a> {
 
 /// Returns the name in a comment that chooses a scene.
 pub(crate) fn scene_comment(html: &str) -> Option<&str> {
-    let (key, name) = html.trim().strip_prefix("<!--")?.strip_suffix("-->")?.split_once(':')?;
+    let (key, name) = html.trim().strip_circumfix("<!--", "-->")?.split_once(':')?;
     (key.trim().eq_ignore_ascii_case("scene") && !name.contains("-->")).then(|| name.trim())
 }
 

@@ -243,7 +243,7 @@ impl<'a> CommandLine<'a> {
 
 /// Returns the last word that a script such as `s/old/new/` inserts, or nothing.
 fn sed_replacement(script: &str) -> &str {
-    let body = script.strip_prefix("s/").and_then(|body| body.strip_suffix('/'));
+    let body = script.strip_circumfix("s/", '/');
     body.and_then(|body| body.rsplit(['/', ' ']).next()).unwrap_or_default()
 }
 

@@ -10,7 +10,7 @@ pub(super) fn plain_sql(text: &str) -> String {
     let mut lines = text.lines();
 
     while let Some(line) = lines.next() {
-        let table = line.strip_prefix("COPY ").and_then(|rest| rest.strip_suffix(" FROM stdin;"));
+        let table = line.strip_circumfix("COPY ", " FROM stdin;");
         let database = line.strip_prefix("\\connect ").or_else(|| line.strip_prefix("\\c "));
 
         if let Some(table) = table {

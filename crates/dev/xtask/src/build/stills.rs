@@ -47,7 +47,7 @@ pub fn build(mode: Mode, pack: Pack) -> Result<Stills> {
 /// the names of the scenes and lessons. It also has the end of each story's link. Returns null if there are none.
 pub fn manifest(files: &Files) -> Value {
     let manifest = files.iter().find_map(|(path, content)| {
-        let hash = path.strip_prefix("stills/scenes.")?.strip_suffix(".json")?;
+        let hash = path.strip_circumfix("stills/scenes.", ".json")?;
         let scenes: Value = serde_json::from_slice(content).ok()?;
         let lessons =
             files.keys().filter_map(|path| path.strip_prefix("stills/lesson-")?.split('.').next());

@@ -138,7 +138,7 @@ impl Form<'_> {
     pub fn matches(&self, stem: &str) -> bool {
         let Some((start, rest)) = self.stem.split_once('…') else { return false };
         let (middle, end) = rest.rsplit_once('…').unwrap_or(("", rest));
-        let between = stem.strip_prefix(start).and_then(|rest| rest.strip_suffix(end));
+        let between = stem.strip_circumfix(start, end);
         between.is_some_and(|between| between != middle && between.contains(middle))
     }
 }

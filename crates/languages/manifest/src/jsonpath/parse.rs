@@ -223,7 +223,7 @@ fn bracket(inner: &str, depth: usize) -> Parsed<Step> {
     match inner {
         "" => Ok(Step::Index(0)),
         "*" => Ok(Step::Slice { from: None, to: None, by: 1 }),
-        _ if let Some(key) = inner.strip_prefix('\'').and_then(|rest| rest.strip_suffix('\'')) => {
+        _ if let Some(key) = inner.strip_circumfix('\'', '\'') => {
             Ok(Step::Union(vec![steps(&format!(".{key}"), depth + 1)?]))
         }
         _ if inner.contains(':') => slice(inner),

@@ -155,7 +155,7 @@ fn without_klog(line: &str) -> String {
         Some((header, message)) if header.contains(".go") => message,
         _ => line,
     };
-    match message.strip_prefix("\"command failed\" err=\"").and_then(|it| it.strip_suffix('"')) {
+    match message.strip_circumfix("\"command failed\" err=\"", '"') {
         Some(error) => format!("error: {}", error.replace("\\\"", "\"")),
         None => message.into(),
     }

@@ -104,7 +104,7 @@ impl Variant {
     fn fill_value(&self, value: &mut Json, budget: &Cell<usize>) {
         let whole = match value {
             Json::Str(text) => {
-                let name = text.strip_prefix('{').and_then(|text| text.strip_suffix('}'));
+                let name = text.strip_circumfix('{', '}');
                 let whole = name.and_then(|name| self.get(name)).cloned();
                 if whole.is_none() && text.contains('{') {
                     *text = template::fill(text, |name| self.words(name, budget)).into();

@@ -99,7 +99,7 @@ fn values_at(text: &str, ranges: impl IntoIterator<Item = Range<usize>>) -> Vec<
 /// Returns whether redaction or documentation has put this value in place of a credential, as in
 /// `redacted1`, `password`, `xxxxx` or `<YOUR_KEY>`.
 fn is_placeholder(value: &str) -> bool {
-    let description = value.strip_prefix('<').and_then(|rest| rest.strip_suffix('>'));
+    let description = value.strip_circumfix('<', '>');
     value.trim_end_matches(|c: char| c.is_ascii_digit()) == "redacted"
         || value == "password"
         || value.len() >= 4 && value.chars().all(|c| c.eq_ignore_ascii_case(&'x'))

@@ -36,7 +36,7 @@ pub(super) fn normalize(source: &str) -> String {
         let depth = indentation(line).len().saturating_sub(margin.len());
         let is_prose = fences.classify(line) == Line::Prose;
 
-        let closed = content.strip_prefix("</").and_then(|tag| tag.strip_suffix('>'));
+        let closed = content.strip_circumfix("</", '>');
         if is_prose && let Some(level) = open.iter().rposition(|it| Some(&*it.name) == closed) {
             open.truncate(level);
             text += &format!("\n{margin}{content}\n\n");
@@ -133,7 +133,7 @@ fn code_block(lines: &[&str], margin: &str) -> Option<(String, usize)> {
     let title = arguments.get(&["title"]).unwrap_or_default();
 
     // The code is text, or a string in braces.
-    let expression = code.trim().strip_prefix('{').and_then(|code| code.strip_suffix('}'));
+    let expression = code.trim().strip_circumfix('{', '}');
     let string = expression.map(str::trim).and_then(|code| code.strip_prefix(['`', '"', '\'']));
     let string = string.and_then(|code| code.strip_suffix(['`', '"', '\'']));
     let code = string.map_or(code.into(), unescape);

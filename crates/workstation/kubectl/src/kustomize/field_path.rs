@@ -41,7 +41,7 @@ enum Segment<'a> {
 
 impl Segment<'_> {
     fn parse(text: &str) -> Segment<'_> {
-        let Some(inner) = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) else {
+        let Some(inner) = text.strip_circumfix('[', ']') else {
             return Segment::Name(text);
         };
         match inner.split_once('=') {

@@ -152,7 +152,7 @@ fn entries(folder: &mut Folder<'_, '_>, generator: &Json) -> Result<Vec<(String,
         let Some((key, value)) = literal.split_once('=') else {
             return fail(format!("invalid literal source {literal}, expected key=value"));
         };
-        let unquoted = |quote: char| value.strip_prefix(quote)?.strip_suffix(quote);
+        let unquoted = |quote: char| value.strip_circumfix(quote, quote);
         entries.push((key.into(), unquoted('"').or(unquoted('\'')).unwrap_or(value).into()));
     }
 

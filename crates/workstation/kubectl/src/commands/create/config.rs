@@ -121,7 +121,7 @@ fn entries(cx: &mut Cx<'_>, args: &Args) -> Result<Vec<(String, String)>> {
 
     for literal in args.all("from-literal") {
         let (key, value) = pair(literal, "literal")?;
-        let unquote = |quote: char| value.strip_prefix(quote).and_then(|v| v.strip_suffix(quote));
+        let unquote = |quote: char| value.strip_circumfix(quote, quote);
         let value = unquote('\'').or_else(|| unquote('"')).unwrap_or(value);
         entries.push((key.to_string(), value.to_string()));
     }
