@@ -63,9 +63,6 @@ impl Check {
                 *at_least,
                 *at_most,
             ),
-            // These fail for lack of Pods, also while the Service is right.
-            Goal::Request { distinct_pods, .. } if self.keep || *distinct_pods > 1 => Vec::new(),
-            Goal::Request { url, .. } => service(world, url).into_iter().collect(),
             Goal::Component { name, node, .. } => {
                 vec![Mismatch::Component { name: name.clone(), node: node.clone() }]
             }
@@ -73,7 +70,9 @@ impl Check {
                 let failing = checks.iter().find(|check| check.failure(world, opened).is_some());
                 failing.map(|check| check.lacks(world, opened)).unwrap_or_default()
             }
-            Goal::History { .. }
+            // These don't say which object is at fault. A request can fail at any hop behind its Service.
+            Goal::Request { .. }
+            | Goal::History { .. }
             | Goal::StaysAvailable { .. }
             | Goal::Ran { .. }
             | Goal::Script { .. }
@@ -147,20 +146,6 @@ fn wrong(query: &Query, object: &Json) -> Mismatch {
         namespace: text_at(object, &["metadata", "namespace"]).into(),
         name: text_at(object, &["metadata", "name"]).into(),
     }
-}
-
-/// Returns the Service that `url` refers to, if it exists.
-fn service(world: &dyn World, url: &str) -> Option<Mismatch> {
-    let host = base::Url::parse(url).host;
-    let mut words = host.split('.');
-    let (name, namespace) = (words.next()?, words.next().unwrap_or("default"));
-    let query = Query {
-        api_version: "v1".into(),
-        kind: "Service".into(),
-        namespace: namespace.into(),
-        name: name.into(),
-    };
-    world.objects(&query).first().map(|object| wrong(&query, object))
 }
 
 #[cfg(test)]

@@ -228,6 +228,11 @@ impl OpenStep {
     }
 
     pub fn lacks(&self, step: &Step, world: &dyn World) -> Vec<Mismatch> {
+        // No change to the cluster completes a step that has failed.
+        if self.failed {
+            return Vec::new();
+        }
+
         let open = self.progress.iter().zip(&step.checks);
         let open = open.filter(|(progress, _)| !self.checked && !progress.is_true());
         let lacks = open.flat_map(|(_, check)| check.lacks(world, self.at));
@@ -251,16 +256,25 @@ impl OpenStep {
             .collect()
     }
 
+    /// Returns what the learner is told about a check that doesn't pass.
+    fn reason(&self, step: &Step, check: &Check, progress: &Progress) -> String {
+        if self.failed {
+            // The author's reason assumes a step that can still be solved.
+            String::new()
+        } else if step.hide_diagnosis && check.has_why() {
+            // In a diagnosis, the actual value is often the fault that the learner has to find.
+            progress.why.clone()
+        } else {
+            progress.feedback(check)
+        }
+    }
+
     pub fn state(&self, lesson: &Scenario, step: &Step, now: Instant) -> StepState {
         let checks = step.checks.iter().zip(&self.progress).map(|(check, progress)| CheckState {
             text: check.describe(),
             done: progress.done && (self.checked || !check.keep),
             kept: check.keep && progress.is_true() && !self.checked,
-            // In a diagnosis, the actual value is often the fault that the learner has to find.
-            why: match step.hide_diagnosis && check.has_why() {
-                true => progress.why.clone(),
-                false => progress.feedback(check),
-            },
+            why: self.reason(step, check, progress),
         });
 
         let shown_hints = self.hints(step, now).into_iter();

@@ -137,6 +137,22 @@ fn hints_look_at_the_cluster() {
 }
 
 #[test]
+fn a_failed_step_gives_no_reasons_and_marks_nothing() {
+    let mut session = session();
+    let mut world = world(1, 0, None);
+    let has_reasons = |session: &LessonSession| {
+        session.state(at(1)).steps[0].checks.iter().any(|check| !check.why.is_empty())
+    };
+    world.objects[0].entry("status").set("replicas", 0);
+    session.look(&world);
+    assert!(has_reasons(&session) && !session.lacks(&world).is_empty());
+
+    world.objects[0].entry("spec").set("paused", true);
+    session.look(&world);
+    assert!(!has_reasons(&session) && session.lacks(&world).is_empty());
+}
+
+#[test]
 fn a_failed_step_can_recover() {
     let mut session = session();
     let mut world = world(1, 3, None);

@@ -76,6 +76,11 @@ fn pods_of_an_earlier_revision_count_if_they_have_the_wanted_template() {
 }
 
 #[test]
+fn a_failing_request_marks_no_object() {
+    assert_eq!(lesson(&open("debugging/6")).aims, []);
+}
+
+#[test]
 fn a_service_is_not_flagged_for_having_too_few_pods() {
     let page = open("service/2");
     let aims = &lesson(&page).aims;
