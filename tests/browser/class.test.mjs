@@ -119,7 +119,7 @@ test("a reload takes no pass away", async () => {
     if (answer) await page.getByRole("button", { name: answer }).click();
     if (heading !== "Take the guard away") await press(page, "Next step");
   }
-  const result = page.getByText("took you 3 changes to the cluster, not counting any that you undid. The shortest solution takes 3.");
+  const result = page.getByText("took you 3 changes to the cluster, not counting any that you undid.");
   await advanceUntil(page, result);
   await page.reload();
   await result.waitFor();

@@ -56,7 +56,7 @@ test("the lesson says how few commands a step needs", async () => {
   await page.getByRole("button", { name: "Solution" }).click();
   await page.locator(".solution .run").last().click();
   await done(page);
-  await page.getByText("took you 3 changes to the cluster, not counting any that you undid. The shortest solution takes 1.").waitFor();
+  await page.getByText("took you 3 changes to the cluster, not counting any that you undid. It can be done with 1.").waitFor();
 });
 
 test("a lesson follows its file in the YAML editor, and is validated for a class link", async () => {

@@ -163,7 +163,8 @@ web-lesson-reset = Zurücksetzen
 web-lesson-effort = Für die ganze Lektion hast du { $count ->
     [one] 1 Änderung
    *[other] { $count } Änderungen
-} am Cluster gebraucht, ohne die rückgängig gemachten. Die kürzeste Lösung braucht { $shortest }.
+} am Cluster gebraucht, ohne die rückgängig gemachten.
+web-lesson-effort-possible = Es geht auch mit { $count }.
 web-lesson-invariant = muss am Ende erfüllt sein
 web-lesson-passing = { $count } von { $total }
 web-lesson-checks = Prüfungen

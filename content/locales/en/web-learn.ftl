@@ -160,7 +160,8 @@ web-lesson-reset = Reset step
 web-lesson-effort = The whole lesson took you { $count ->
     [one] 1 change
    *[other] { $count } changes
-} to the cluster, not counting any that you undid. The shortest solution takes { $shortest }.
+} to the cluster, not counting any that you undid.
+web-lesson-effort-possible = It can be done with { $count }.
 web-lesson-invariant = must be true at the end
 web-lesson-passing = { $count } of { $total }
 web-lesson-checks = Checks

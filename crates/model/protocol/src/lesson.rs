@@ -203,7 +203,7 @@ pub struct LessonState {
     pub done: bool,
     /// The unmet goals of the current step.
     pub aims: Vec<GoalMarker>,
-    /// The number of actions taken so far, and the number in the shortest solution.
+    /// The number of actions taken so far, and the number in the steps' own solutions.
     pub effort: (u32, u32),
     /// The current step's diagram, and the object in focus.
     pub show: Option<Subscription>,

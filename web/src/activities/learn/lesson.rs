@@ -438,14 +438,19 @@ impl Panel<'_> {
 
 /// Renders the result and the lesson's closing text.
 fn recap(lesson: &LessonState) -> Html {
-    let (count, shortest) = lesson.effort;
+    let (count, solution_count) = lesson.effort;
     let earned = lesson.steps_earned();
     html! {
         <div class="recap">
             if earned == lesson.count {
                 <p class="done" role="status"><Symbol mark={StatusIcon::Ready} /><strong>{ t!("web-lesson-complete") }</strong></p>
                 if count > 0 {
-                    <p class="quiet">{ t!("web-lesson-effort", count, shortest) }</p>
+                    <p class="quiet">
+                        { t!("web-lesson-effort", count) }
+                        if solution_count < count {
+                            { " " }{ t!("web-lesson-effort-possible", count = solution_count) }
+                        }
+                    </p>
                 }
             } else {
                 <p role="status"><strong>{ t!("web-lesson-incomplete", earned, count = lesson.count) }</strong></p>
