@@ -143,7 +143,10 @@ network-policy-view-rule-any = { $direction ->
     [egress] überallhin
    *[other] von überall
 }
-network-policy-view-rule-ports = auf Port { $ports }
+network-policy-view-rule-ports = { $direction ->
+    [egress] überallhin
+   *[other] von überall
+} auf Port { $ports }
 network-policy-view-rule-peers = { $direction ->
     [egress] zu
    *[other] von

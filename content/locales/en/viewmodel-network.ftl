@@ -134,7 +134,10 @@ network-policy-view-rule-any = { $direction ->
     [egress] to
    *[other] from
 } anywhere
-network-policy-view-rule-ports = on port { $ports }
+network-policy-view-rule-ports = { $direction ->
+    [egress] to
+   *[other] from
+} anywhere on port { $ports }
 network-policy-view-rule-peers = { $direction ->
     [egress] to
    *[other] from

@@ -66,14 +66,12 @@ fn rules(policy: &NetworkPolicy, direction: &str) -> Option<String> {
 
 fn rule(direction: &str, peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort]) -> String {
     let peers: Vec<String> = peers.iter().map(describe_peer).collect();
-    let mut ports: Vec<String> = ports.iter().map(port).collect();
-    // A rule for DNS lists its port once for each protocol.
-    ports.dedup();
+    let ports: Vec<String> = ports.iter().map(port).collect();
 
     if peers.is_empty() && ports.is_empty() {
         t!("network-policy-view-rule-any", direction)
     } else if peers.is_empty() {
-        t!("network-policy-view-rule-ports", ports = ports.join(", "))
+        t!("network-policy-view-rule-ports", ports = ports.join(", "), direction)
     } else if ports.is_empty() {
         t!("network-policy-view-rule-peers", peers = peers.join(", "), direction)
     } else {
@@ -86,11 +84,16 @@ fn rule(direction: &str, peers: &[NetworkPolicyPeer], ports: &[NetworkPolicyPort
     }
 }
 
+/// Describes a port or a range, with its protocol unless that is TCP.
 fn port(port: &NetworkPolicyPort) -> String {
-    match (&port.port, port.end_port) {
+    let numbers = match (&port.port, port.end_port) {
         (Some(IntOrString::Int(first)), Some(last)) => format!("{first}-{last}"),
         (Some(port), _) => port.to_string(),
         (None, _) => t!("network-policy-view-any-port").into(),
+    };
+    match port.protocol.as_deref() {
+        None | Some("TCP") => numbers,
+        Some(protocol) => format!("{numbers}/{protocol}"),
     }
 }
 
