@@ -356,16 +356,27 @@
   size: 40M
   listens: [{port: 8080, from: [$WEB_PORT]}]
   routes:
-  - {path: /api/list, body: '[{"shortcode":":joy:","unicode":"😂"},{"shortcode":":doughnut:","unicode":"🍩"}]'}
+  - path: /api/list
+    body: '[{"shortcode":":joy:","unicode":"😂"},{"shortcode":":doughnut:","unicode":"🍩"}]'
+    calls: [{name: emoji, url: "tcp://{{$EMOJISVC_HOST}}"}]
+    onFailure: {status: 500, body: '{"error":"{{json @error}}"}'}
+  - path: /api/vote
+    body: ""
+    calls: [{name: emoji, url: "tcp://{{$EMOJISVC_HOST}}"}, {name: voting, url: "tcp://{{$VOTINGSVC_HOST}}"}]
+    onFailure: {status: 500, body: '{"error":"{{json @error}}"}'}
+  - path: /api/leaderboard
+    body: "[]"
+    calls: [{name: voting, url: "tcp://{{$VOTINGSVC_HOST}}"}]
+    onFailure: {status: 500, body: '{"error":"{{json @error}}"}'}
   - path: "*"
     body: |
       <!DOCTYPE html>
-      <html><head><title>Emoji Vote</title></head><body><div id="main" class="main">😂 🍩</div></body></html>
+      <html><head><title>Emoji Vote</title></head><body><h1>Emoji Vote</h1><div id="main" class="main">😂 🍩</div></body></html>
   programs:
   - names: [emojivoto-vote-bot]
     script: |
       trap 'exit 0' TERM
-      while true; do fetch "http://${WEB_HOST:-web-svc:80}/api/list"; sleep 1 & wait; done
+      while true; do fetch "http://${WEB_HOST:-web-svc:80}/api/vote?choice=:joy:"; sleep 1 & wait; done
 
 - name: buoyantio/emojivoto-emoji-svc
   aliases: [buoyantio/emojivoto-voting-svc]

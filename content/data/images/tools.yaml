@@ -75,6 +75,12 @@
   cmd: [curl]
   user: 100
 
+- name: alpine/curl
+  knownInputs: ["*"]
+  size: 10M
+  entrypoint: [docker-entrypoint.sh]
+  cmd: [curl]
+
 - name: appropriate/curl
   knownInputs: ["*"]
   size: 10M
