@@ -81,7 +81,7 @@ pub(crate) struct Workspace {
     generated: BTreeMap<String, String>,
     /// The matching file that [`Workspace::open_object`] last opened, by the object's key.
     matched: BTreeMap<String, String>,
-    /// The file in which an object was last opened, and the object's place in it.
+    /// The file whose cursor was last moved, and the place in it.
     cursor: Option<(String, CursorRequest)>,
     /// The log of the link that the run came from, until its applied manifests are among the files.
     link_log: Option<Vec<cluster::Entry>>,

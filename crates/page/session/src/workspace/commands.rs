@@ -3,7 +3,7 @@
 use cluster::{Command as Input, EditRequest};
 use course::is_course;
 use i18n::t;
-use protocol::{EditorProgram, FileCommand, FileDraft};
+use protocol::{CursorRequest, EditorProgram, FileCommand, FileDraft};
 use shell::files::is_placeholder;
 
 use super::{CourseFiles, Folder, Workspace, is_in_home, is_kubectl_edit, numbered};
@@ -117,6 +117,10 @@ impl Workspace {
         if is_kubectl_edit(name) {
             self.take_draft(name);
             self.edit(name, text, text.clone(), run);
+            // kubectl reopens a rejected edit with the errors at the top.
+            if request.commands.is_empty() {
+                self.move_cursor(name.clone(), 1);
+            }
         }
 
         let vim = request.vim && (!is_kubectl_edit(name) || expects_vim(run));
@@ -126,6 +130,12 @@ impl Workspace {
         self.programs.insert(name.clone(), program.clone());
         self.sent.is_outdated = true;
         program
+    }
+
+    /// Asks the editor to put the cursor of a file on a line, counted from 1.
+    pub(super) fn move_cursor(&mut self, path: String, line: u32) {
+        let number = self.cursor.as_ref().map_or(1, |(_, last)| last.number + 1);
+        self.cursor = Some((path, CursorRequest { number, line }));
     }
 
     /// Applies an edit, unless it was typed into a file of the previous run.

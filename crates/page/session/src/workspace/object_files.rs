@@ -5,7 +5,6 @@ use base::Str;
 use diagnosis::{FieldRef, Path};
 use editor::{Authored, ListingSource};
 use i18n::t;
-use protocol::CursorRequest;
 
 use super::Workspace;
 use crate::run::Run;
@@ -36,8 +35,7 @@ impl Workspace {
 
         let path = self.editor.front.clone();
         if let Some(line) = self.read(&path, run).and_then(|text| line_of(&text, &place, fields)) {
-            let number = self.cursor.as_ref().map_or(1, |(_, last)| last.number + 1);
-            self.cursor = Some((path, CursorRequest { number, line: line as u32 }));
+            self.move_cursor(path, line as u32);
         }
         notice
     }

@@ -595,6 +595,23 @@ fn an_object_has_one_file_that_follows_it_unless_edits_would_be_lost() {
     assert!(text.contains("coat: third") && text.contains("green"), "{text}");
 }
 
+#[test]
+fn a_rejected_kubectl_edit_reopens_at_its_errors() {
+    let mut page = scenario();
+    page.run("kubectl edit namespace default");
+    page.until("the editor opens", |page| page.files.cursor.is_some());
+    let first = page.files.cursor.unwrap();
+
+    let (path, before) = (page.front().path.clone(), page.front().text.clone());
+    let text = format!("{before}a: [\n");
+    page.file(FileCommand::Edit { path: path.clone(), before, text, number: 1 });
+    page.file(FileCommand::Save(path.clone()));
+    page.file(FileCommand::Exit(path));
+    page.until("it opens again", |page| page.files.cursor.is_some_and(|cursor| cursor != first));
+    assert_eq!(page.files.cursor.unwrap().line, 1);
+    assert!(page.front().text.contains("syntax error"), "{}", page.front().text);
+}
+
 /// Applies a file with one mistake, and checks the line to which an Edit of `key` moves the cursor.
 fn check_cursor(mistake: [&str; 2], edit: fn(String) -> FileCommand, key: &str, expected: &str) {
     const SHOP: &str = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  \
