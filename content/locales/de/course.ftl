@@ -31,7 +31,7 @@ course-scene-second = Ein Abschnitt kann nur eine Szene haben, daher entfällt d
 course-scene-start = Start
 course-scene-start-text = Das ist der Cluster vor dem ersten Befehl.
 course-scene-commands = Befehle
-course-scene-commands-text = Jeder Tastendruck führt einen Befehl der Folie aus.
+course-scene-commands-text = Jeder Tastendruck führt einen Befehl der Folie aus. Befehle aus den Notizen müssen eingetippt werden.
 course-scene-found-file = Dieser Befehl verwendet { $path }, weil { $name } nicht in seinem Ordner liegt.
 course-scene-file-left-out = Folien können { $path } nicht nutzen: Sie fassen 100 Textdateien bis 64 KiB mit einfachen ASCII-Namen.
 

@@ -31,7 +31,7 @@ course-scene-second = A section can have only one scene, so the one above is lef
 course-scene-start = Start
 course-scene-start-text = This is the cluster before the first command.
 course-scene-commands = Commands
-course-scene-commands-text = Each press runs one of the slide's commands.
+course-scene-commands-text = Each press runs one of the commands on the slide. To run one from the notes, type it.
 course-scene-found-file = This command uses { $path }, because { $name } isn't in its folder.
 course-scene-file-left-out = Slides can't use { $path }: they hold 100 text files of up to 64 KiB, with plain ASCII names.
 

@@ -10,7 +10,7 @@ use i18n::t;
 use crate::Chapter;
 use crate::commands::{self, Interaction};
 use crate::files::{FileIndex, Files, ancestors, is_among};
-use crate::presses::{Press, presses};
+use crate::presses::{Press, presses, scripts_in_notes};
 use files::{below, copy_files, needed_files};
 
 /// The fields of a scenario file that describe its cluster.
@@ -46,7 +46,7 @@ pub fn command_scene(chapter: &Chapter, files: &dyn Files, scenario: &str) -> Co
     }
 
     let index = FileIndex::new(files);
-    let needed = needed_files(&mut slides, &chapter.folder, &index);
+    let needed = needed_files(&mut slides, &scripts_in_notes(chapter), &chapter.folder, &index);
     // A scene's files are in its home directory, which stands for the innermost folder that has them all.
     let mut folders = std::iter::once(chapter.folder.as_str()).chain(ancestors(&chapter.folder));
     let home = folders.find(|folder| needed.iter().all(|path| below(folder, path).is_some()));

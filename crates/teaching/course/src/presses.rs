@@ -5,6 +5,7 @@
 mod command_kind;
 mod manifests;
 
+use api::Json;
 use base::{BTreeMap, BTreeSet};
 use i18n::t;
 use protocol::{ChapterSection, CommandBlock, TextElement, TextNode, YamlToken, shell_word};
@@ -79,6 +80,17 @@ pub(crate) fn presses(chapter: &Chapter) -> Vec<Vec<Press<'_>>> {
     slides
 }
 
+/// Returns the scripts in the speaker notes. They get no press, but the lecturer may type them.
+pub(crate) fn scripts_in_notes(chapter: &Chapter) -> Vec<&str> {
+    let mut scripts = Vec::new();
+    for node in chapter.sections.iter().flat_map(|section| visible_blocks(&section.notes)) {
+        if let TextNode::Commands(block) = node {
+            scripts.push(block.script.as_str());
+        }
+    }
+    scripts
+}
+
 /// Returns whether a section's text has a command that is worth a press.
 pub(crate) fn has_commands(nodes: &[TextNode]) -> bool {
     visible_blocks(nodes).into_iter().any(|node| match node {
@@ -150,8 +162,9 @@ struct ShownYaml {
     unsaved: BTreeMap<String, String>,
     /// The latest configuration of a cluster that has no name.
     configuration: Option<String>,
-    /// The stems of the objects that have been created for the slides' own manifests.
-    applied: BTreeSet<String>,
+    /// The objects that have been created for the slides' own manifests: each one's stem, and its
+    /// [fixed spec](OwnManifest::fixed_spec).
+    applied: BTreeMap<String, Option<Json>>,
 }
 
 impl ShownYaml {
@@ -194,7 +207,7 @@ impl ShownYaml {
     ) -> Vec<Press<'a>> {
         let mut presses = Vec::new();
         if let Some(namespace) = &manifest.missing_namespace
-            && self.applied.insert(format!("namespace-{namespace}"))
+            && self.applied.insert(format!("namespace-{namespace}"), None).is_none()
         {
             let command = format!("kubectl create namespace {}", shell_word(namespace));
             presses.push(Press { source, setup: Vec::new(), command, sentence: None });
@@ -202,8 +215,9 @@ impl ShownYaml {
 
         // Slides often show several versions of one Pod.
         let name = format!("{}.yaml", manifest.stem);
-        let is_repeated = !self.applied.insert(manifest.stem);
-        let verb = if is_repeated && manifest.is_immutable { "replace --force" } else { "apply" };
+        let earlier = self.applied.insert(manifest.stem, manifest.fixed_spec.clone());
+        let must_recreate = earlier.is_some_and(|spec| spec != manifest.fixed_spec);
+        let verb = if must_recreate { "replace --force" } else { "apply" };
         presses.push(Press {
             source,
             setup: vec![write_file(&name, &manifest.text)],

@@ -29,8 +29,8 @@ pub(super) struct OwnManifest {
     pub stem: String,
     /// The namespace of its first object, unless a cluster or one of the deck's commands provides that.
     pub missing_namespace: Option<String>,
-    /// Whether most of its fields can't change once it has been created.
-    pub is_immutable: bool,
+    /// The `spec` of its first object, if most of that can't change once the object exists.
+    pub fixed_spec: Option<Json>,
 }
 
 impl<'a> DeckCommands<'a> {
@@ -72,10 +72,12 @@ impl<'a> DeckCommands<'a> {
                 return None;
             }
             let namespace = field(&["metadata", "namespace"]).map(str::to_owned);
-            objects.push((kind.singular, name.to_owned(), namespace));
+            let is_fixed = matches!(kind.singular, "pod" | "job");
+            let fixed_spec = if is_fixed { document.value.get("spec").cloned() } else { None };
+            objects.push((kind.singular, name.to_owned(), namespace, fixed_spec));
         }
 
-        let (kind, name, namespace) = objects.into_iter().next()?;
+        let (kind, name, namespace, fixed_spec) = objects.into_iter().next()?;
         let is_missing = |namespace: &String| {
             !is_among(namespace, INITIAL_NAMESPACES)
                 && !self.created.contains(&("namespace", namespace.as_str()))
@@ -84,7 +86,7 @@ impl<'a> DeckCommands<'a> {
             text,
             stem: format!("{kind}-{name}"),
             missing_namespace: namespace.filter(is_missing),
-            is_immutable: matches!(kind, "pod" | "job"),
+            fixed_spec,
         })
     }
 }

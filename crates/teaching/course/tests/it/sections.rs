@@ -307,6 +307,24 @@ fn check_presses(slides: &[&str], expected: &[&str]) {
 }
 
 #[test]
+fn a_new_label_does_not_recreate_a_pod() {
+    let labeled = POD.replace("{name: web}\n", "{name: web, labels: {app: web}}\n");
+    check_presses(&[POD, &labeled], &["kubectl apply -f pod-web.yaml"; 2]);
+}
+
+#[test]
+fn the_files_that_the_speaker_notes_name_can_be_used_by_hand() {
+    let text = "---\nmarp: true\n---\n```sh\nkubectl get pods\n```\n\n\
+        <!--\n```shell\nkubectl apply -f ./snippets/web.yaml\n```\n-->";
+    let files = files(&[("a.md", text), ("snippets/web.yaml", "a: b"), ("snippets/b.yaml", "")]);
+    let file = course::command_scene(&course::chapter("a.md", &files), &files, SCENARIO).text;
+
+    let scene = scenario::Scene::parse(&file).unwrap();
+    let names = Vec::from_iter(scene.scenario.files.iter().map(|(name, _)| &**name));
+    assert_eq!(names, ["snippets/web.yaml"]);
+}
+
+#[test]
 fn a_slides_own_manifest_is_applied_and_a_second_version_replaces_it() {
     let changed = POD.replace("nginx}", "nginx, workingDir: /tmp}");
     let presses = ["kubectl apply -f pod-web.yaml", "kubectl replace --force -f pod-web.yaml"];
