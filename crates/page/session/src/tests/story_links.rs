@@ -66,7 +66,7 @@ fn a_replay_link_plays_from_its_stage_to_the_same_counts() {
     let mut viewer = open(&reader.fragment);
     assert_eq!(viewer.repeated, Some((end.clone(), Some(true))));
     assert_eq!(viewer.opening_view.as_ref().map(|it| it.view), Some(View::Service));
-    assert!(viewer.question.as_ref().is_some_and(|it| it.asks.contains("a replay")));
+    assert!(viewer.question.as_ref().is_some_and(|it| it.asks.contains("replays my attempt")));
 
     viewer.pass(1_000.0);
     assert!((opening + 500_000..opening + 1_500_000).contains(&viewer.at), "{}", viewer.at);
