@@ -133,9 +133,17 @@ async function storyFrames(build, slowdown) {
   return Profile.once(1, async (/** @type {Page} */ page) => {
     await page.goto(build.url + STORY);
     await page.keyboard.press("End");
-    await page.locator("#try-again").click();
-    await page.locator("orrery-cluster").evaluate((cluster) => new Promise((resolve) => cluster.addEventListener("ready", resolve)));
+    await page.locator("#try-again").waitFor();
+    await page.evaluate(restartLastGoal);
     return frameRate(page, slowdown);
+  });
+}
+
+/** Runs in the page. Presses Try again, and waits for the goal to open. It listens first, because that takes very little time. */
+function restartLastGoal() {
+  return new Promise((resolve) => {
+    document.querySelector("orrery-cluster").addEventListener("goal", ({ detail }) => detail.state === "open" && resolve());
+    document.querySelector("#try-again").click();
   });
 }
 
