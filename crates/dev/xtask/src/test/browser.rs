@@ -76,7 +76,7 @@ fn run(
     }
 
     let concurrency = std::thread::available_parallelism()?.get().min(BROWSERS_MAX);
-    let mut runner = node::runner(node::FILE_TIMEOUT, concurrency);
+    let mut runner = node::runner(node::TEST_TIMEOUT, concurrency);
     runner.args(filter).args(files);
 
     runner.env("ORRERY", native::binary("orrery")).env("CHROME", tools::chromium()?);

@@ -12,8 +12,8 @@ use crate::{build, native, process, tools};
 
 /// Precedes `FILE:LINE:COLUMN` in the list of failures that Node prints.
 pub const FAILURE_PREFIX: &str = "test at ";
-/// The time limit of each test file.
-pub const FILE_TIMEOUT: Duration = Duration::from_secs(15 * 60);
+/// The time limit of each test.
+pub const TEST_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 const TEST_SUFFIX: &str = ".test.mjs";
 
 /// Tests JavaScript clients against `orrery serve`, and the build's own Node scripts.
@@ -54,10 +54,10 @@ pub fn package(report: &mut Report) -> Result<()> {
 
 /// Creates a `node --test` command for the tests in `dirs`.
 fn test_runner(dirs: &[&str]) -> Result<Command> {
-    test_runner_with_timeout(dirs, FILE_TIMEOUT)
+    test_runner_with_timeout(dirs, TEST_TIMEOUT)
 }
 
-/// Like [`test_runner`], with another time limit for each file.
+/// Like [`test_runner`], with another time limit for each test.
 pub fn test_runner_with_timeout(dirs: &[&str], timeout: Duration) -> Result<Command> {
     let mut node = runner(timeout, 1);
     node.args(test_files(dirs)?);
