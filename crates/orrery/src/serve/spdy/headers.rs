@@ -33,7 +33,7 @@ impl Reader {
         let window = vec![0; WINDOW];
         let mut reader = Reader { inflate: Box::default(), window, at: 0, begun: false };
 
-        // `miniz_oxide` has no preset dictionaries, and only refers back to what it has decoded.
+        // `miniz_oxide` has no preset dictionaries, and rejects references to data that it hasn't decoded.
         reader.unpack(&stored_block(&dictionary::bytes())).expect("a stored block is valid");
         reader
     }

@@ -228,7 +228,7 @@ impl OpenStep {
     }
 
     pub fn lacks(&self, step: &Step, world: &dyn World) -> Vec<Mismatch> {
-        // No change to the cluster completes a step that has failed.
+        // The step's failure message says what to do, and a marker could contradict it.
         if self.failed {
             return Vec::new();
         }
@@ -259,7 +259,7 @@ impl OpenStep {
     /// Returns what the learner is told about a check that doesn't pass.
     fn reason(&self, step: &Step, check: &Check, progress: &Progress) -> String {
         if self.failed {
-            // The author's reason assumes a step that can still be solved.
+            // The author's reason describes the step's usual state, and may now be false.
             String::new()
         } else if step.hide_diagnosis && check.has_why() {
             // In a diagnosis, the actual value is often the fault that the learner has to find.
