@@ -5,7 +5,6 @@
 mod command_kind;
 mod manifests;
 
-use api::Json;
 use base::{BTreeMap, BTreeSet};
 use i18n::t;
 use protocol::{ChapterSection, CommandBlock, TextElement, TextNode, YamlToken, shell_word};
@@ -15,7 +14,7 @@ use crate::commands::{self, Interaction};
 use crate::here_document::write_file;
 use command_kind::{concerns_cluster, is_installation};
 pub(crate) use manifests::DeckCommands;
-use manifests::OwnManifest;
+use manifests::{ImmutableValues, ObjectId, OwnManifest};
 
 /// The API groups of the files that configure a new cluster.
 const CONFIGURATION_GROUPS: [&str; 2] = ["kind.x-k8s.io/", "k3d.io/"];
@@ -162,9 +161,8 @@ struct ShownYaml {
     unsaved: BTreeMap<String, String>,
     /// The latest configuration of a cluster that has no name.
     configuration: Option<String>,
-    /// The objects that have been created for the slides' own manifests: each one's stem, and its
-    /// [fixed spec](OwnManifest::fixed_spec).
-    applied: BTreeMap<String, Option<Json>>,
+    /// The objects that have been created for the slides' own manifests.
+    applied: BTreeMap<ObjectId, ImmutableValues>,
 }
 
 impl ShownYaml {
@@ -199,24 +197,28 @@ impl ShownYaml {
         Press { source, setup, command: command.into(), sentence }
     }
 
-    /// Returns the press that applies a manifest, after one that creates its namespace if need be.
+    /// Returns the press that applies a manifest, after those that create its missing namespaces.
     fn manifest_presses<'a>(
         &mut self,
         manifest: OwnManifest,
         source: &'a TextNode,
     ) -> Vec<Press<'a>> {
         let mut presses = Vec::new();
-        if let Some(namespace) = &manifest.missing_namespace
-            && self.applied.insert(format!("namespace-{namespace}"), None).is_none()
-        {
-            let command = format!("kubectl create namespace {}", shell_word(namespace));
-            presses.push(Press { source, setup: Vec::new(), command, sentence: None });
+        for namespace in &manifest.missing_namespaces {
+            if self.applied.insert(ObjectId::of_namespace(namespace), Vec::new()).is_none() {
+                let command = format!("kubectl create namespace {}", shell_word(namespace));
+                presses.push(Press { source, setup: Vec::new(), command, sentence: None });
+            }
         }
 
-        // Slides often show several versions of one Pod.
+        // Slides often show several versions of one object.
+        let mut must_recreate = false;
+        for (id, values) in manifest.objects {
+            let earlier = self.applied.insert(id, values.clone());
+            must_recreate |= earlier.is_some_and(|earlier| earlier != values);
+        }
+
         let name = format!("{}.yaml", manifest.stem);
-        let earlier = self.applied.insert(manifest.stem, manifest.fixed_spec.clone());
-        let must_recreate = earlier.is_some_and(|spec| spec != manifest.fixed_spec);
         let verb = if must_recreate { "replace --force" } else { "apply" };
         presses.push(Press {
             source,

@@ -11,7 +11,24 @@ use crate::files::is_among;
 
 /// A command that applies a file is taken to mean the manifests on this many slides, up to its own.
 const SLIDES_IN_REACH: usize = 4;
+const DEFAULT_NAMESPACE: &str = "default";
 const INITIAL_NAMESPACES: &str = "default kube-system kube-public kube-node-lease";
+
+/// The fields that an update can't change, as a kind and a path. Few fields in the `spec` of a Pod or a
+/// Job can change, so it counts as a whole.
+///
+/// A PersistentVolumeClaim isn't listed, because deleting one waits for every Pod that uses it.
+const IMMUTABLE_FIELDS: &[(&str, &[&str])] = &[
+    ("pod", &["spec"]),
+    ("job", &["spec"]),
+    ("daemonset", &["spec", "selector"]),
+    ("deployment", &["spec", "selector"]),
+    ("replicaset", &["spec", "selector"]),
+    ("statefulset", &["spec", "podManagementPolicy"]),
+    ("statefulset", &["spec", "selector"]),
+    ("statefulset", &["spec", "serviceName"]),
+    ("statefulset", &["spec", "volumeClaimTemplates"]),
+];
 
 /// What a deck's own commands do that could collide with applying a manifest.
 pub(crate) struct DeckCommands<'a> {
@@ -27,10 +44,30 @@ pub(super) struct OwnManifest {
     pub text: String,
     /// The kind in lowercase and the name of its first object, such as `pod-web`.
     pub stem: String,
-    /// The namespace of its first object, unless a cluster or one of the deck's commands provides that.
-    pub missing_namespace: Option<String>,
-    /// The `spec` of its first object, if most of that can't change once the object exists.
-    pub fixed_spec: Option<Json>,
+    /// The namespaces of its objects that neither a cluster, the manifest itself nor one of the deck's
+    /// commands provides.
+    pub missing_namespaces: BTreeSet<String>,
+    /// Its objects, each with the values of its immutable fields.
+    pub objects: Vec<(ObjectId, ImmutableValues)>,
+}
+
+/// Identifies an object in a deck's cluster.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct ObjectId {
+    /// The singular name of the kind, in lowercase.
+    kind: &'static str,
+    namespace: String,
+    name: String,
+}
+
+/// The value of each of a kind's [`IMMUTABLE_FIELDS`].
+pub(super) type ImmutableValues = Vec<Option<Json>>;
+
+impl ObjectId {
+    /// Returns the ID of a Namespace object.
+    pub fn of_namespace(name: &str) -> ObjectId {
+        ObjectId { kind: "namespace", namespace: DEFAULT_NAMESPACE.into(), name: name.into() }
+    }
 }
 
 impl<'a> DeckCommands<'a> {
@@ -66,29 +103,35 @@ impl<'a> DeckCommands<'a> {
         let mut objects = Vec::new();
         for document in manifest::parse(&text).ok()? {
             let field = |path: &[&str]| document.value.at(path).and_then(Json::as_str);
-            let kind = kind_named(field(&["kind"])?)?;
+            let kind = kind_named(field(&["kind"])?)?.singular;
             let name = field(&["metadata", "name"])?;
-            if self.created.contains(&(kind.singular, name)) {
+            if self.created.contains(&(kind, name)) {
                 return None;
             }
-            let namespace = field(&["metadata", "namespace"]).map(str::to_owned);
-            let is_fixed = matches!(kind.singular, "pod" | "job");
-            let fixed_spec = if is_fixed { document.value.get("spec").cloned() } else { None };
-            objects.push((kind.singular, name.to_owned(), namespace, fixed_spec));
+
+            let namespace = field(&["metadata", "namespace"]).unwrap_or(DEFAULT_NAMESPACE);
+            let id = ObjectId { kind, namespace: namespace.into(), name: name.into() };
+            objects.push((id, immutable_values(kind, &document.value)));
         }
 
-        let (kind, name, namespace, fixed_spec) = objects.into_iter().next()?;
-        let is_missing = |namespace: &String| {
-            !is_among(namespace, INITIAL_NAMESPACES)
-                && !self.created.contains(&("namespace", namespace.as_str()))
-        };
-        Some(OwnManifest {
-            text,
-            stem: format!("{kind}-{name}"),
-            missing_namespace: namespace.filter(is_missing),
-            fixed_spec,
-        })
+        let mut missing_namespaces = BTreeSet::new();
+        for (ObjectId { namespace, .. }, _) in &objects {
+            let is_provided = is_among(namespace, INITIAL_NAMESPACES)
+                || self.created.contains(&("namespace", namespace.as_str()))
+                || objects.iter().any(|(id, _)| *id == ObjectId::of_namespace(namespace));
+            if !is_provided {
+                missing_namespaces.insert(namespace.clone());
+            }
+        }
+
+        let (ObjectId { kind, name, .. }, _) = objects.first()?;
+        Some(OwnManifest { text, stem: format!("{kind}-{name}"), missing_namespaces, objects })
     }
+}
+
+fn immutable_values(kind: &str, object: &Json) -> ImmutableValues {
+    let fields = IMMUTABLE_FIELDS.iter().filter(|(owner, _)| *owner == kind);
+    fields.map(|(_, path)| object.at(path).cloned()).collect()
 }
 
 /// Returns the singular name of the kind that a command creates without a file.

@@ -324,14 +324,62 @@ fn the_files_that_the_speaker_notes_name_can_be_used_by_hand() {
     assert_eq!(names, ["snippets/web.yaml"]);
 }
 
+/// Checks the presses, and that they all succeed.
+#[track_caller]
+fn check_working_presses(slides: &[&str], expected: &[&str]) {
+    check_presses(slides, expected);
+
+    let reports = scene_of_slides(slides).verify().unwrap();
+    assert!(reports.iter().all(|report| report.problems.is_empty()), "{reports:?}");
+}
+
+/// Puts an object before the manifest in a code block.
+fn preceded_by(kind: &str, name: &str, block: &str) -> String {
+    let start = format!("```yaml\napiVersion: v1\nkind: {kind}\nmetadata: {{name: {name}}}\n---\n");
+    block.replace("```yaml\n", &start)
+}
+
 #[test]
 fn a_slides_own_manifest_is_applied_and_a_second_version_replaces_it() {
     let changed = POD.replace("nginx}", "nginx, workingDir: /tmp}");
     let presses = ["kubectl apply -f pod-web.yaml", "kubectl replace --force -f pod-web.yaml"];
-    check_presses(&[POD, &changed], &presses);
+    check_working_presses(&[POD, &changed], &presses);
+}
 
-    let reports = scene_of_slides(&[POD, &changed]).verify().unwrap();
-    assert!(reports.iter().all(|report| report.problems.is_empty()), "{reports:?}");
+#[test]
+fn a_changed_pod_is_replaced_wherever_it_is_in_its_block() {
+    let first = preceded_by("ConfigMap", "site", POD);
+    let changed = first.replace("nginx}", "nginx, workingDir: /tmp}");
+    let replace = "kubectl replace --force -f configmap-site.yaml";
+
+    check_working_presses(&[&first, &changed], &["kubectl apply -f configmap-site.yaml", replace]);
+    check_working_presses(&[POD, &changed], &["kubectl apply -f pod-web.yaml", replace]);
+}
+
+#[test]
+fn a_stateful_set_is_replaced_only_if_an_immutable_field_changes() {
+    let first = "```yaml\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db}\nspec:\n  \
+        serviceName: db\n  selector: {matchLabels: {app: db}}\n  template:\n    \
+        metadata: {labels: {app: db}}\n    spec: {containers: [{name: db, image: redis}]}\n```";
+    let scaled = first.replace("serviceName: db", "serviceName: db\n  replicas: 2");
+    let renamed = first.replace("serviceName: db", "serviceName: redis");
+
+    let apply = "kubectl apply -f statefulset-db.yaml";
+    let replace = "kubectl replace --force -f statefulset-db.yaml";
+    check_working_presses(&[first, &scaled, &renamed], &[apply, apply, replace]);
+}
+
+#[test]
+fn every_object_in_a_block_gets_its_namespace() {
+    let pod = POD.replace("{name: web}\n", "{name: web, namespace: shop}\n");
+    check_working_presses(
+        &[&preceded_by("ConfigMap", "site", &pod)],
+        &["kubectl create namespace shop", "kubectl apply -f configmap-site.yaml"],
+    );
+    check_working_presses(
+        &[&preceded_by("Namespace", "shop", &pod), &pod],
+        &["kubectl apply -f namespace-shop.yaml", "kubectl apply -f pod-web.yaml"],
+    );
 }
 
 #[test]
