@@ -266,8 +266,14 @@ impl LessonSession {
     }
 
     /// Returns the number of actions in the solutions, from the step at which the learner started.
-    pub fn shortest(&self) -> usize {
+    pub fn solution_action_count(&self) -> usize {
         self.scenario.steps.iter().skip(self.begun.0).map(|step| step.solution.len()).sum()
+    }
+
+    /// An earlier name of [`LessonSession::solution_action_count`].
+    #[deprecated(note = "use `LessonSession::solution_action_count`")]
+    pub fn shortest(&self) -> usize {
+        self.solution_action_count()
     }
 
     /// Returns the time at which the learner started.

@@ -99,7 +99,7 @@ impl Run {
         let aims = goal_markers::of(&session.lacks(&context));
         let actions = self.branch_state.actions.iter();
         let action_count = actions.filter(|action| action.at >= session.begun()).count();
-        let effort = (action_count as u32, session.shortest() as u32);
+        let effort = (action_count as u32, session.solution_action_count() as u32);
         Some((LessonState { aims, effort, ..session.state(now) }, session.next_look(now)))
     }
 
