@@ -203,8 +203,14 @@
   size: 60M
   listens: [80]
   routes:
-  - path: "*"
-    body: |
+  - path: /
+    method: POST
+    body: "{{=ballot}}"
+    calls: [{name: redis, url: "tcp://redis:6379"}]
+    onFailure: {status: 500, body: "{{@error}}\n"}
+  - {path: "*", body: "{{=ballot}}"}
+  texts:
+    ballot: |
       <!DOCTYPE html>
       <html><head><title>Cats vs Dogs!</title></head><body><h3>Cats vs Dogs!</h3><form method="POST"><button name="vote" value="a">Cats</button><button name="vote" value="b">Dogs</button></form>Processed by container ID {{host}}</body></html>
 
@@ -260,9 +266,18 @@
   startsIn: 2500ms
   startupCpu: 1250ms
   routes:
-  - {path: /noun, body: '{"word":"whale"}'}
-  - {path: /verb, body: '{"word":"carries"}'}
-  - {path: /adjective, body: '{"word":"blue"}'}
+  - path: /noun
+    body: '{"word":"whale"}'
+    calls: [{name: db, url: "tcp://db:5432"}]
+    onFailure: {status: 500, body: "{{@error}}\n"}
+  - path: /verb
+    body: '{"word":"carries"}'
+    calls: [{name: db, url: "tcp://db:5432"}]
+    onFailure: {status: 500, body: "{{@error}}\n"}
+  - path: /adjective
+    body: '{"word":"blue"}'
+    calls: [{name: db, url: "tcp://db:5432"}]
+    onFailure: {status: 500, body: "{{@error}}\n"}
   defaultResponse: ok
 
 - name: dockersamples/k8s-wordsmith-db
@@ -290,7 +305,10 @@
   startupCpu: 1250ms
   routes:
   - {path: /health, body: '{"health":[{"service":"{{host}}","status":"OK","time":"{{now}}"}]}'}
-  - {path: /catalogue, body: '[{"id":"1","name":"Weave special","price":17.15,"count":33}]'}
+  - path: /catalogue
+    body: '[{"id":"1","name":"Weave special","price":17.15,"count":33}]'
+    calls: [{name: db, url: "tcp://catalogue-db:3306"}]
+    onFailure: {status: 500, body: '{"error":"{{json @error}}"}'}
   defaultResponse: ok
 
 - name: weaveworksdemos/catalogue-db
@@ -485,6 +503,12 @@
   routes:
   - path: /api/getvotes
     body: '[{"name": "ihop", "value": 0},{"name": "chipotle", "value": 0},{"name": "outback", "value": 0},{"name": "bucadibeppo", "value": 0}]'
+    calls: [{name: db, url: "tcp://{{$YELB_DB_SERVER_ENDPOINT|yelb-db}}:5432"}]
+    onFailure: {status: 500, body: "{{@error}}\n"}
+  - path: /api/getstats
+    body: '{"hostname": "{{host}}", "pageviews": 1}'
+    calls: [{name: redis, url: "tcp://{{$REDIS_SERVER_ENDPOINT|redis-server}}:6379"}]
+    onFailure: {status: 500, body: "{{@error}}\n"}
   - {path: /api/hostname, body: "{{host}}"}
   defaultResponse: ok
 
