@@ -72,6 +72,7 @@ test("a task keeps its cluster, which can be opened and retried without changing
   await waitForOutline(page, "the Pod is still there", hasPod);
 
   await door(page, "Playground");
+  await page.getByText("This cluster is graded").waitFor();
   await page.locator(`.stage [data-key="pod/${namespace}/${name}"]`).first().click();
   await page.getByText("Explanations are off during an exam.").waitFor();
   await press(page, "Back to the problems");

@@ -125,6 +125,7 @@ web-exam-confirm = Prüfung beenden? Danach kannst du deine Antworten nicht mehr
 web-exam-left = noch { $time }
 web-exam-running = Prüfung läuft
 web-exam-ended = Die Prüfung ist beendet. Öffne die Übungsprüfung oder deinen Klassenlink, um deine Ergebnisse zu sehen.
+web-exam-graded-cluster = Bewerteter Cluster
 web-exam-copy = Unbewertete Kopie
 web-exam-return = Zur Prüfung
 web-exam-review = Lektion wiederholen

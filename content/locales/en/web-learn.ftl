@@ -122,6 +122,7 @@ web-exam-confirm = End the exam? You can't change your answers afterward.
 web-exam-left = { $time } left
 web-exam-running = Exam running
 web-exam-ended = The exam has ended. To see your results, open Practice exam under Learn, or your class link.
+web-exam-graded-cluster = This cluster is graded
 web-exam-copy = This copy isn't graded
 web-exam-return = Back to the exam
 web-exam-review = Review the lesson

@@ -11,7 +11,7 @@ use super::header::Header;
 use super::visit;
 use crate::activities::author::{Author, ScenePreview};
 use crate::activities::learn::Learn;
-use crate::activities::learn::exam::ExamBanner;
+use crate::activities::learn::exam::{ExamBanner, ShownCluster};
 use crate::activities::present;
 use crate::activities::teach::{Teach, TeachProps};
 use crate::activities::tutorial::{ScenePane, Tutorial};
@@ -60,7 +60,15 @@ pub fn exam_banner(page: &Page) -> Html {
     if !deferred::has(deferred::REST) && !saved_exam::may_be_running() {
         return Html::default();
     }
-    deferred::html(|| html! { <ExamBanner address={page.navigation.address.clone()} {is_copy} /> })
+
+    let cluster = if is_copy {
+        ShownCluster::Copy
+    } else if is_task && page.run.lesson_rules.is_graded && !page.screen().covers_cluster() {
+        ShownCluster::Graded
+    } else {
+        ShownCluster::Other
+    };
+    deferred::html(|| html! { <ExamBanner address={page.navigation.address.clone()} {cluster} /> })
 }
 
 /// Renders the header.

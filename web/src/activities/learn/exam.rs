@@ -18,7 +18,7 @@ use crate::operations::saved_exam::{self, is_running, unfinished, unix_seconds, 
 use crate::page::{Action, Bus, Notice, Screen};
 use crate::platform::dom::confirm;
 use crate::runs::location;
-pub use banner::ExamBanner;
+pub use banner::{ExamBanner, ShownCluster};
 pub use results::{Results, TaskNavigation};
 
 /// The time limits to choose from.

@@ -13,8 +13,19 @@ use crate::page::Bus;
 pub struct ExamBannerProps {
     /// The page's address. Starting an exam changes it, which renders the banner again.
     pub address: protocol::Address,
-    /// Whether the page shows a copy of a task, which isn't graded.
-    pub is_copy: bool,
+    /// The cluster on screen.
+    pub cluster: ShownCluster,
+}
+
+/// How the cluster on screen relates to the running exam.
+#[derive(Clone, Copy, PartialEq)]
+pub enum ShownCluster {
+    /// It belongs to a task, so a change to it affects the score.
+    Graded,
+    /// It's a copy of a task, which isn't graded.
+    Copy,
+    /// No task's cluster is on screen.
+    Other,
 }
 
 /// Renders the remaining time and the way back, while an exam is running.
@@ -36,13 +47,15 @@ pub fn ExamBanner(props: &ExamBannerProps) -> Html {
     });
 
     let Some((exam, href)) = running else { return Html::default() };
+    let heading = match props.cluster {
+        ShownCluster::Graded => html! { <b>{ t!("web-exam-graded-cluster") }</b> },
+        ShownCluster::Copy => html! { <b role="alert">{ t!("web-exam-copy") }</b> },
+        ShownCluster::Other => html! { <b>{ t!("web-exam-running") }</b> },
+    };
+
     html! {
         <section class="exam-banner" aria-label={t!("web-exam-running")}>
-            if props.is_copy {
-                <b role="alert">{ t!("web-exam-copy") }</b>
-            } else {
-                <b>{ t!("web-exam-running") }</b>
-            }
+            { heading }
             <span>{ time_left(&exam) }</span>
             <a {href}>{ t!("web-exam-return") }</a>
         </section>
