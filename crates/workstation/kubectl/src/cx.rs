@@ -433,12 +433,15 @@ impl<'a> Cx<'a> {
             items.len() < OBJECTS_MAX
         })?;
         if items.len() == OBJECTS_MAX {
-            self.warn_of_gap(&format!(
-                "the simulator only processes the first {OBJECTS_MAX} {}",
-                kind.plural
-            ));
+            self.warn_of_truncated_list(kind);
         }
         Ok(items)
+    }
+
+    /// Warns that a list has been cut off after `OBJECTS_MAX` objects.
+    pub(crate) fn warn_of_truncated_list(&mut self, kind: &KindInfo) {
+        let plural = kind.plural;
+        self.warn_of_gap(&format!("the simulator only processes the first {OBJECTS_MAX} {plural}"));
     }
 
     /// Lists the namespace and name of every object of a kind.

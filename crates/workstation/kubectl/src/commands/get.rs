@@ -165,7 +165,8 @@ fn table_options(args: &Args, kind: Kind, wide: bool) -> Options {
     }
 }
 
-/// Fetches a list page by page, calling `page` for each.
+/// Fetches a list page by page, calling `page` for each. It returns false once it holds `OBJECTS_MAX`
+/// objects, and the user is then warned if there are more.
 fn pages(
     cx: &mut Cx<'_>,
     kind: Kind,
@@ -188,7 +189,11 @@ fn pages(
         let answer = answer.map_err(|failure| unable(failure, &kind, &path))?;
         let next = answer.text("metadata.continue").to_string();
         let wants_more = page(cx, answer);
-        if next.is_empty() || next == token || cx.out.is_full() || !wants_more {
+        if next.is_empty() || next == token || cx.out.is_full() {
+            return Ok(());
+        }
+        if !wants_more {
+            cx.warn_of_truncated_list(&kind);
             return Ok(());
         }
         token = next;

@@ -1,6 +1,6 @@
 //! Tests of commands that display objects.
 
-use crate::world::check;
+use crate::world::{check, outputs_with_config_maps};
 
 #[test]
 fn lists_are_tables_of_the_server() {
@@ -228,4 +228,23 @@ error: container z is not valid for pod p out of: a, b, setup (init)
 $ kubectl logs -f p -c a
 log of default/p"#,
     );
+}
+
+#[test]
+fn a_list_is_either_complete_or_has_a_warning() {
+    const WARNING: &str = "Warning: the simulator only processes the first 10000 configmaps";
+    let commands = [
+        "kubectl get configmaps",
+        "kubectl get configmaps -o name",
+        "kubectl get configmaps --sort-by=.metadata.name",
+        "kubectl get configmaps -o jsonpath={.items[*].metadata.name}",
+        "kubectl get configmaps -o custom-columns=NAME:.metadata.name",
+    ];
+
+    for count in [10_000, 10_001] {
+        let last_name = format!("c{:05}", count - 1);
+        for (command, output) in commands.iter().zip(outputs_with_config_maps(count, &commands)) {
+            assert_ne!(output.contains(&last_name), output.contains(WARNING), "{count}: {command}");
+        }
+    }
 }

@@ -95,6 +95,16 @@ pub fn check(script: &str) {
     );
 }
 
+/// Runs commands against an API server with this many ConfigMaps, and returns the output of each.
+pub fn outputs_with_config_maps(count: usize, commands: &[&str]) -> Vec<String> {
+    let mut world = World::new();
+    for number in 0..count {
+        let body = format!(r#"{{"metadata":{{"name":"c{number:05}"}}}}"#);
+        world.http("POST", "/api/v1/namespaces/default/configmaps", JSON, body.as_bytes());
+    }
+    commands.iter().map(|command| world.run(command)).collect()
+}
+
 impl World {
     fn new() -> World {
         let mut server = ApiServer::new(1);
