@@ -1,6 +1,6 @@
 //! `kubectl autoscale`.
 
-use api::Json;
+use api::{Json, Quantity};
 
 use super::create::{plain, submit};
 use super::{Command, Outcome};
@@ -56,6 +56,8 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
         ));
     }
 
+    let metrics = metrics(args)?;
+
     let format = Format::of(args)?;
     let dry_run = DryRun::of(args)?;
     for target in super::scale::named(cx, args)? {
@@ -76,9 +78,8 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
             ("name", name.into()),
         ]);
         put(&mut autoscaler, "spec.scaleTargetRef", reference);
-        let metrics = metrics(args)?;
         if !metrics.is_empty() {
-            put(&mut autoscaler, "spec.metrics", Json::Array(metrics));
+            put(&mut autoscaler, "spec.metrics", Json::Array(metrics.clone()));
         }
 
         let autoscaler = submit(cx, args, autoscaler, dry_run, "kubectl-autoscale")?;
@@ -89,24 +90,36 @@ fn run(cx: &mut Cx<'_>, args: &Args) -> Result<Outcome> {
 }
 
 fn metrics(args: &Args) -> Result<Vec<Json>> {
+    let flag = |name| args.text(name).filter(|text| !text.is_empty());
     let percent = args.int("cpu-percent")?.filter(|n| *n > 0).map(|n| format!("{n}%"));
-    let cpu = percent.or_else(|| args.text("cpu").map(str::to_string));
-    let targets = [("cpu", cpu), ("memory", args.text("memory").map(str::to_string))];
+    if percent.is_some() && flag("cpu").is_some() {
+        return fail("--cpu-percent and --cpu are mutually exclusive");
+    }
 
+    let cpu = percent.as_deref().or(flag("cpu"));
     let mut metrics = Vec::new();
-    for (name, amount) in targets {
+    for (name, amount, default_unit) in [("cpu", cpu, "m"), ("memory", flag("memory"), "Mi")] {
         let Some(amount) = amount else { continue };
-        let target = match amount.strip_suffix('%').map(str::parse::<i64>) {
-            Some(Ok(percent)) => {
-                object([("type", "Utilization".into()), ("averageUtilization", percent.into())])
-            }
-            Some(Err(_)) => return fail(format!("invalid value for --{name}: {amount}")),
-            None => {
-                object([("type", "AverageValue".into()), ("averageValue", amount.as_str().into())])
-            }
-        };
+        let target = metric_target(name, amount.trim(), default_unit)?;
         let resource = object([("name", name.into()), ("target", target)]);
         metrics.push(object([("type", "Resource".into()), ("resource", resource)]));
     }
     Ok(metrics)
+}
+
+/// Parses a percentage, a quantity or a number, which is in `default_unit`.
+fn metric_target(resource: &str, amount: &str, default_unit: &str) -> Result<Json> {
+    if let Some(number) = amount.strip_suffix('%') {
+        let Ok(percent @ 0..) = number.parse::<i32>() else {
+            return fail(format!("invalid percentage value: {number}"));
+        };
+        let percent = i64::from(percent).into();
+        return Ok(object([("type", "Utilization".into()), ("averageUtilization", percent)]));
+    }
+
+    let unit = if amount.parse::<f64>().is_ok() { default_unit } else { "" };
+    let Ok(quantity) = Quantity::parse(&format!("{amount}{unit}")) else {
+        return fail(format!("invalid resource {resource} value: {amount}"));
+    };
+    Ok(object([("type", "AverageValue".into()), ("averageValue", quantity.to_string().into())]))
 }

@@ -125,6 +125,8 @@ $ kubectl create role r --verb=get,list --resource=pods,deployments.apps
 role.rbac.authorization.k8s.io/r created
 $ kubectl create rolebinding rb --role=r --serviceaccount=default:default
 rolebinding.rbac.authorization.k8s.io/rb created
+$ kubectl autoscale deployment web --max=4 --cpu=70 --memory=512 --dry-run=client -o jsonpath={..averageValue}
+70m 512Mi
 $ kubectl autoscale deployment web --min=1 --max=4 --cpu=80%
 horizontalpodautoscaler.autoscaling/web autoscaled
 $ kubectl create service nodeport np --tcp=80:8080 --node-port=30080
