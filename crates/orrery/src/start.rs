@@ -90,7 +90,12 @@ impl Start {
             Contents::Scene { mut scene, last } => {
                 let mut timer = scenario::SceneTimer::default();
                 timer.measure(&mut scene, last).map_err(|error| anyhow!(error))?;
-                (scene.log_before(last + 1), Source::Steps { end: scene.start_of(last + 1) })
+
+                let played = scenario::within_scene_limits(|| scene.log_through(last)).context(
+                    "the story's goals exceed a scene's limits; `orrery lesson check` shows which",
+                )?;
+                let (log, end) = played.map_err(|error| anyhow!(error))?;
+                (log, Source::Steps { end })
             }
             Contents::Script { script, written } => {
                 let played = Box::new(play_script(name, &script, allows_downloads)?);

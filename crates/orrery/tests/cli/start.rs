@@ -85,6 +85,9 @@ fn every_command_accepts_every_start() {
     let steps = "steps: [{name: a, text: A, checks: [{ran: ls}]}]";
     let scene = scene(&["ls", CREATE]);
     let scene_link = link_to(&scene);
+    let checks = "[{expect: {kind: Service, metadata: {name: shop}}}]";
+    let goal = format!("{{text: G, checks: {checks}, solution: {CREATE}}}");
+    let story = format!("{HEAD}scene: {{steps: [{{text: A, goal: {goal}}}]}}\n");
     let moment = recording(Origin::File(HEAD.into()));
     let saved = Report::of(&moment, "dev").unwrap();
     let crashed = Report { message: "boo".into(), ..saved.clone() };
@@ -108,6 +111,7 @@ fn every_command_accepts_every_start() {
         folder.write("timeline.yaml", &format!("{HEAD}timeline: [{{at: 1s, run: {CREATE}}}]")),
         folder.write("lesson.yaml", &(scenario.replace("Scenario", "Lesson") + steps)),
         folder.write("scene.yaml", &scene),
+        folder.write("story.yaml", &story),
         folder.write("script.md", &script),
         folder.write("run.txt", &saved.write()),
         folder.write("lesson-run.txt", &lesson_run.write()),

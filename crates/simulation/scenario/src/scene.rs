@@ -264,6 +264,21 @@ impl Scene {
         (0..step).flat_map(|earlier| self.log_of(earlier)).collect()
     }
 
+    /// Returns the log up to the end of the stage with this index, and the time of that end.
+    ///
+    /// A story has no fixed log, so it's played with the solutions of its goals. Call this
+    /// [within the limits](within_scene_limits) of a scene. Fails if the manifests are rejected.
+    pub fn log_through(&self, index: usize) -> Result<(Vec<Entry>, Instant), String> {
+        if !self.outline.is_story {
+            return Ok((self.log_before(index + 1), self.start_of(index + 1)));
+        }
+
+        let mut rehearsal = StoryRehearsal::start(self)?;
+        rehearsal.reach(index);
+        rehearsal.show();
+        Ok((rehearsal.cluster().log().to_vec(), rehearsal.cluster().now()))
+    }
+
     fn log_of(&self, index: usize) -> Vec<Entry> {
         let start = self.start_of(index);
         let step = &self.steps[index];

@@ -72,7 +72,8 @@ fn play(text: &str) -> Option<Cluster> {
     let mut log = Vec::new();
     if scenario::is_scene(text) {
         let scene = Scene::parse(text).ok()?.timed().ok()?;
-        log = scene.log_before(scene.steps.len());
+        let last = scene.steps.len() - 1;
+        (log, _) = scenario::within_scene_limits(|| scene.log_through(last))?.ok()?;
     }
     let timeline = scenario.timeline.iter().map(|event| Instant::START + event.at);
     let end = timeline.chain(log.iter().map(|entry| entry.at)).max()? + TAIL;

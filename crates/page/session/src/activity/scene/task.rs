@@ -4,7 +4,7 @@ use base::{Duration, Instant, Str};
 use cluster::Entry;
 use i18n::t;
 use protocol::{GoalState, GoalStatus, Message, SCENE, SceneAddress, SceneMessage, TaskState};
-use scenario::{GoalAttempt, Scene, SceneGoal, SceneTask, ScriptValues, StoryRehearsal};
+use scenario::{GoalAttempt, Scene, SceneGoal, SceneTask, ScriptValues};
 
 use super::{Lecture, ScenePlayer, SceneRun};
 use crate::outbox::Outbox;
@@ -73,25 +73,12 @@ impl Lecture {
         let scene = self.library.scene_at(player.address)?;
         run.set_plays_scene(false);
 
-        let (log, end) = match &player.story {
-            Some(player) => shown_run(scene, player.story().reached())?,
-            None => (scene.log_before(player.index + 1), scene.start_of(player.index + 1)),
-        };
+        let index = player.story.as_ref().map_or(player.index, |player| player.story().reached());
+        let played = scenario::within_scene_limits(|| scene.log_through(index));
+        let (log, end) = played.ok_or(t!("open-story-limit"))??;
         run.open_after(log, end);
         Ok(run)
     }
-}
-
-/// Returns the log and the time of a story whose goals were done for the reader, up to and including
-/// that of the stage with this index.
-fn shown_run(scene: &Scene, index: usize) -> Result<(Vec<Entry>, Instant), StartError> {
-    let play = || {
-        let mut rehearsal = StoryRehearsal::start(scene)?;
-        rehearsal.reach(index);
-        rehearsal.show();
-        Ok((rehearsal.cluster().log().to_vec(), rehearsal.cluster().now()))
-    };
-    scenario::within_scene_limits(play).ok_or(t!("open-story-limit"))?
 }
 
 impl OpenTask {
