@@ -122,7 +122,7 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "bench",
-        options: "[--browser] [--nodes N] [--pods M] [--json] [--against COMMIT] [--page [NAME…]]",
+        options: "[--browser | --native] [--nodes N] [--pods M] [--json] [--against COMMIT] [--page [NAME…]]",
         about: "benchmark starting M Pods on N nodes, natively or in Chromium, or compare with a commit",
         details: &[
             ("--browser, --native", "the platform to measure"),
@@ -181,10 +181,6 @@ const COMMANDS: &[Command] = &[
         about: "compare `orrery helm template` with the real Helm on a folder of charts",
         details: &[
             ("--helm FILE", "the real Helm"),
-            (
-                "--tests FILE",
-                "run the tests that FILE names, one per line, with or without the label",
-            ),
             ("--orrery FILE", "an existing binary, instead of building one"),
             ("--cache DIR", "keep the real Helm's output in DIR"),
         ],
@@ -353,6 +349,8 @@ fn two_columns(rows: &[(&str, &str)]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]
@@ -373,12 +371,15 @@ mod tests {
     }
 
     #[test]
-    fn help_describes_every_option() {
+    fn help_describes_exactly_the_options_of_the_usage_line() {
+        let flags_in = |text: &'static str| {
+            text.split(['[', ']', ' ', ',', '|']).filter(|word| word.starts_with("--"))
+        };
+
         for Command { name, options, details, .. } in COMMANDS {
-            let words = options.split(['[', ']', ' ']);
-            for option in words.filter(|word| word.starts_with("--")) {
-                assert!(details.iter().any(|(term, _)| term.contains(option)), "{name} {option}");
-            }
+            let described =
+                BTreeSet::from_iter(details.iter().flat_map(|(term, _)| flags_in(term)));
+            assert_eq!(described, BTreeSet::from_iter(flags_in(options)), "{name}");
         }
     }
 }
