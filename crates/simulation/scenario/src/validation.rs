@@ -4,6 +4,8 @@
 mod learner;
 mod rehearsal;
 mod skip;
+#[cfg(test)]
+mod tests;
 
 use std::fmt;
 use std::rc::Rc;
