@@ -8,6 +8,7 @@ use i18n::t;
 use protocol::{GoalMarker, Item, Key, Kind, State, StatusIcon};
 
 use crate::board::Board;
+use crate::diagrams::node::is_cordoned;
 use crate::painter::{Shape, n};
 use crate::scene::{Figure, Part, Scene};
 use crate::shapes::STATUS_PILL_H;
@@ -81,7 +82,9 @@ fn place(board: &Board, kind: Kind, name: &str) -> Option<Option<Key>> {
 
     let pod_count = |key: &str| board.children(Some(key), Kind::Pod).count();
     let nodes = of_kind(Kind::Node).filter(|node| {
-        node.state.mark == StatusIcon::Ready && node.model != protocol::Model::ControlPlaneNode
+        node.state.mark == StatusIcon::Ready
+            && node.model != protocol::Model::ControlPlaneNode
+            && !is_cordoned(node)
     });
     if let Some(node) = nodes.min_by_key(|node| pod_count(&node.key)) {
         return Some(Some(node.key.clone()));
@@ -157,7 +160,8 @@ mod tests {
     use crate::diagrams::layout;
     use crate::sample::{board, item};
     use crate::scene::Size;
-    use protocol::{Op, View};
+    use protocol::model::cluster::ClusterNode;
+    use protocol::{Model, Op, View};
 
     const SIZE: Size = Size { w: 994.0, h: 580.0 };
 
@@ -205,6 +209,21 @@ mod tests {
         let scene = layout(View::Deployment, &board, SIZE);
         let outlines = scene.figures().filter(|figure| figure.class.contains("wanted"));
         assert_eq!((outlines.count(), scene.faults()), (2, vec![]));
+    }
+
+    #[test]
+    fn missing_pods_avoid_a_cordoned_node() {
+        let node = |key: &str, is_cordoned| {
+            let mut node = item(key, Kind::Node, None);
+            node.state.mark = StatusIcon::Ready;
+            node.model = Model::ClusterNode(ClusterNode { is_cordoned, ..ClusterNode::default() });
+            Op::Upsert(Box::new(node))
+        };
+        let nodes = vec![node("node/a", true), node("node/b", false)];
+        let board = aims(vec![missing(Kind::Pod, "web", 2)], nodes);
+
+        let full = with_outlines(&board).expect("two are missing");
+        assert_eq!(full.children(Some("node/b"), Kind::Pod).count(), 2);
     }
 
     #[test]

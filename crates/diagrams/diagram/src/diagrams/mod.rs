@@ -26,7 +26,7 @@ mod labels;
 mod namespace;
 mod namespace_caption;
 mod network_policy;
-mod node;
+pub(crate) mod node;
 mod node_resources;
 mod overflow;
 mod overview;

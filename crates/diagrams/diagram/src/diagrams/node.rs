@@ -205,7 +205,8 @@ pub fn problem(node: &Item) -> Option<(&str, Ink)> {
     Some((text, Ink::Failed))
 }
 
-fn is_cordoned(node: &Item) -> bool {
+/// Returns whether a node is marked as unschedulable.
+pub fn is_cordoned(node: &Item) -> bool {
     match &node.model {
         Model::ClusterNode(model) => model.is_cordoned,
         Model::ListedNode(model) => model.is_cordoned,
