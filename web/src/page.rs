@@ -79,6 +79,7 @@ pub use simulator::{CrashLog, Phase, REPORTS_MAX, SimulatorAction, SimulatorStat
 pub use sizes::{Divider, Sizes, WindowSize, is_window_narrow, window_size};
 pub use still::Still;
 use terminal::screen::{TerminalAction, TerminalScreen};
+pub use time::Elsewhere;
 pub use tour::{TOUR_SETTING, TOUR_TASKS, TourState};
 pub use track::{Filter, Scale, Track};
 pub use tutorial::{TutorialAction, TutorialState};

@@ -100,12 +100,10 @@ fn browser(page: &Page) -> Html {
             _ => None,
         });
 
-        let rewound_to = page.run.time.look().map(|_| page.run.time.at);
-
         html! {
             <Browser state={traffic.browser.clone()} open={page.shows(Tab::Browser)}
                 lesson_url={step.and_then(|step| browser::url_in(&step.text))}
-                traces={traffic.traces.clone()} {rewound_to} requests={traffic.requests} {subject} {subject_url} />
+                traces={page.shown_traces()} requests={traffic.requests} {subject} {subject_url} />
         }
     })
 }

@@ -136,11 +136,30 @@ impl TimeState {
     }
 }
 
+/// Where a command or a request is, if it isn't in the history on screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Elsewhere {
+    /// It's on another branch.
+    OtherBranch,
+    /// It comes after the displayed time.
+    Later,
+}
+
 impl Page {
     /// Returns the branch and time being shown.
     pub fn shown(&self) -> (u32, Micros) {
         let time = &self.run.time;
         (time.look().map_or(time.track.running_branch, |look| look.branch), time.at)
+    }
+
+    /// Returns why the history on screen lacks what the user did on this branch at this time, or
+    /// `None` if it has that.
+    pub fn elsewhere(&self, branch: u32, at: Micros) -> Option<Elsewhere> {
+        let (shown, now) = self.shown();
+        if !self.run.time.track.has_command(shown, branch, at) {
+            return Some(Elsewhere::OtherBranch);
+        }
+        (self.run.time.look().is_some() && at > now).then_some(Elsewhere::Later)
     }
 
     /// Returns the names of the shown branch and the compared branch.

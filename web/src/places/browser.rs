@@ -3,14 +3,13 @@
 
 mod requests;
 
-use std::collections::VecDeque;
 use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use i18n::t;
 use protocol::{
-    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Key, Micros, Requests,
-    TextElement, TextNode, Trace, WebPage,
+    BrowserCommand, Choice, Command, EXTERNAL_CLIENT, FollowCommand, Key, Requests, TextElement,
+    TextNode, Trace, WebPage,
 };
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlInputElement};
@@ -23,7 +22,7 @@ use crate::page::{Action, BrowserState, Bus};
 use crate::platform::focus::focus_now;
 use crate::widgets::buttons::page_button;
 use crate::widgets::follow::Follow;
-use requests::{RequestList, RequestPath, is_listed};
+use requests::{RequestList, RequestPath, involves};
 
 /// The interval of auto-reload, in wall-clock milliseconds.
 const RELOAD_MS: u32 = 1_000;
@@ -50,9 +49,7 @@ pub struct BrowserProps {
     /// The address that the current lesson step asks for.
     pub lesson_url: Option<AttrValue>,
     /// The requests from this tab and from the terminal, newest first.
-    pub traces: Rc<VecDeque<Rc<Trace>>>,
-    /// The displayed time, if it's in the past. Later requests aren't listed.
-    pub rewound_to: Option<Micros>,
+    pub traces: Vec<Rc<Trace>>,
     /// The counts of all requests.
     pub requests: Requests,
     /// The selected Service or Pod, to which the list can be limited.
@@ -108,7 +105,7 @@ pub fn Browser(props: &BrowserProps) -> Html {
     }
 
     let limit = if *is_limited { props.subject.as_ref() } else { None };
-    let listed = props.traces.iter().filter(|trace| is_listed(trace, limit, props.rewound_to));
+    let listed = props.traces.iter().filter(|trace| limit.is_none_or(|key| involves(trace, key)));
     let traces: Vec<_> = listed.cloned().collect();
     let selected = match *shown {
         UpperPane::Request(id) => traces.iter().find(|trace| trace.id == id).cloned(),

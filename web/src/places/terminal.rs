@@ -19,7 +19,7 @@ use i18n::t;
 use yew::prelude::*;
 
 use crate::page::terminal::screen::{TerminalAction, TerminalActivity, TerminalScreen, When};
-use crate::page::{Action, Bus, Page};
+use crate::page::{Action, Bus, Elsewhere, Page};
 use crate::platform::dom::{found, matches_selector};
 use crate::platform::focus::{PROMPT, focus};
 use crate::widgets::program_output;
@@ -71,12 +71,11 @@ pub fn elsewhere(page: &Page) -> Vec<Labels> {
 }
 
 /// Returns the label of a command that ran after the displayed time or on another branch.
-pub fn elsewhere_label(page: &Page, (branch, at): When) -> Option<&'static str> {
-    let (shown, now) = page.shown();
-    if !page.run.time.track.has_command(shown, branch, at) {
-        return Some(t!("web-terminal-other-branch"));
-    }
-    (page.run.time.look().is_some() && at > now).then_some(t!("web-terminal-later"))
+fn elsewhere_label(page: &Page, (branch, at): When) -> Option<&'static str> {
+    Some(match page.elsewhere(branch, at)? {
+        Elsewhere::OtherBranch => t!("web-terminal-other-branch"),
+        Elsewhere::Later => t!("web-terminal-later"),
+    })
 }
 
 /// Renders the open tab, and the second one of a split.

@@ -33,7 +33,19 @@ pub fn trace(id: u32, at: Instant, from: Key, url: String, trace: &Trace) -> pro
 
     let took = trace.latency.0.max(0) as u64;
     let services = Vec::new();
-    protocol::Trace { id, at: micros(at), from, url, ok, result, body, took, hops, services }
+    protocol::Trace {
+        id,
+        branch: 0,
+        at: micros(at),
+        from,
+        url,
+        ok,
+        result,
+        body,
+        took,
+        hops,
+        services,
+    }
 }
 
 fn convert_hop(after: u64, kind: &HopKind) -> Hop {

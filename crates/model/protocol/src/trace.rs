@@ -35,10 +35,12 @@ pub struct Hop {
 }
 
 /// A network request and all of its hops.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Trace {
     /// The sequential trace ID.
     pub id: u32,
+    /// The branch on which the request was sent.
+    pub branch: u32,
     /// The time at which the request was sent.
     pub at: Micros,
     /// The client.

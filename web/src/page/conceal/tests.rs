@@ -59,6 +59,7 @@ fn a_request_has_only_its_result() {
     };
     let trace = Trace {
         id: 1,
+        branch: 0,
         at: 0,
         from: "pod/default/client".into(),
         url: "http://web/".into(),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use i18n::t;
-use protocol::{FollowCommand, Hop, Key, Micros, Outcome, Requests, StatusIcon, Trace};
+use protocol::{FollowCommand, Hop, Key, Outcome, Requests, StatusIcon, Trace};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,13 +15,8 @@ use crate::page::{Action, Bus};
 use crate::platform::dom::found;
 use crate::widgets::follow::Follow;
 
-/// Returns whether a request was sent by the displayed time, and involves the object that limits the list.
-pub fn is_listed(trace: &Trace, limit: Option<&Key>, rewound_to: Option<Micros>) -> bool {
-    rewound_to.is_none_or(|now| trace.at <= now) && limit.is_none_or(|key| involves(trace, key))
-}
-
 /// Returns whether an object sent a request, or the request came to it.
-fn involves(trace: &Trace, key: &Key) -> bool {
+pub fn involves(trace: &Trace, key: &Key) -> bool {
     trace.from == *key
         || trace.services.contains(key)
         || trace.hops.iter().any(|hop| hop.key.as_ref() == Some(key))
@@ -165,7 +160,7 @@ fn hop_row(hop: &Hop, bus: &Bus) -> Html {
 mod tests {
     use super::*;
 
-    fn request(at: Micros) -> Trace {
+    fn request() -> Trace {
         let arrival = Hop {
             after: 0,
             place: "web-1".into(),
@@ -175,28 +170,15 @@ mod tests {
             rules: Vec::new(),
         };
         Trace {
-            id: 1,
-            at,
             from: "pod/default/client".into(),
-            url: "http://web/".into(),
-            ok: true,
-            result: String::new(),
-            body: String::new(),
-            took: 0,
             hops: vec![arrival],
             services: vec!["service/default/web".into()],
+            ..Trace::default()
         }
     }
 
     fn check(key: &str, expected: bool) {
-        assert_eq!(is_listed(&request(0), Some(&key.into()), None), expected, "{key}");
-    }
-
-    #[test]
-    fn a_rewind_hides_later_requests() {
-        assert!(!is_listed(&request(121), None, Some(104)));
-        assert!(is_listed(&request(104), None, Some(104)));
-        assert!(is_listed(&request(121), None, None));
+        assert_eq!(involves(&request(), &key.into()), expected, "{key}");
     }
 
     #[test]

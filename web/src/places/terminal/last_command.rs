@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::elsewhere_label;
 use crate::page::Page;
 use crate::page::terminal::entry::Entry;
 
@@ -14,7 +13,7 @@ pub fn shown_command(page: &Page) -> Option<Rc<Entry>> {
 /// Counts the open tab's last commands that ran after the displayed time, or on another branch,
 /// as an undone command did. A note counts too.
 pub fn commands_elsewhere(page: &Page) -> usize {
-    let is_elsewhere = |when| elsewhere_label(page, when).is_some();
+    let is_elsewhere = |(branch, at)| page.elsewhere(branch, at).is_some();
     let latest_first = page.terminal.tab().entries.iter().rev();
     latest_first.take_while(|entry| entry.is_note || entry.when.is_some_and(is_elsewhere)).count()
 }

@@ -79,6 +79,7 @@ impl RecentRequests {
             Err(reason) => {
                 out.push(Message::Trace(Box::new(protocol::Trace {
                     id: self.next_id(),
+                    branch: run.past().live().0,
                     at: feed::micros(at),
                     from,
                     url,
@@ -188,7 +189,9 @@ impl RecentRequests {
 
         let mut services = services_of(run, trace);
         trace.each_upstream(&mut |_, call| services.extend(services_of(run, call)));
-        let trace = protocol::Trace { services, ..viewmodel::trace(id, at, from, url, trace) };
+        let branch = run.past().live().0;
+        let trace =
+            protocol::Trace { branch, services, ..viewmodel::trace(id, at, from, url, trace) };
         out.push(Message::Trace(Box::new(trace)));
         id
     }
