@@ -40,4 +40,5 @@ map-fact-calls = ruft auf
 map-fact-uses = nutzt
 map-call-configured = { $address } (aus { $source })
 map-call-observed = { $address } (beobachtet)
+map-failing-call = { $caller } an { $address }: { $cause }
 map-call-problem = { $call }: { $cause }

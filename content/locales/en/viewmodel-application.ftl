@@ -40,4 +40,5 @@ map-fact-calls = calls
 map-fact-uses = uses
 map-call-configured = { $address } (from { $source })
 map-call-observed = { $address } (observed)
+map-failing-call = { $caller } to { $address }: { $cause }
 map-call-problem = { $call }: { $cause }

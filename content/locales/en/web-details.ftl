@@ -32,6 +32,8 @@ web-problems-none = No problems
 web-problems-none-note = Failing Pods, Services without endpoints and other problems appear here, each with its cause.
 web-problems-unsettled = Not working yet
 web-problems-unsettled-note = These objects haven't reached their desired state.
+web-problems-failing-calls = Failing calls
+web-problems-failing-calls-note = These recent calls fail. A call counts as a problem only if a Pod keeps making it.
 web-problems-withheld = { $count ->
     [one] 1 problem is hidden, because a later step asks you to find it.
    *[other] { $count } problems are hidden, because later steps ask you to find them.

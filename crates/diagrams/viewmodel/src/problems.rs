@@ -16,12 +16,12 @@ use api::core::v1::Pod;
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, Duration, Instant};
 use diagnosis::FieldRef;
-use diagnosis::problems::{Group, Problem, Report, Symptom, Target, Watchlist, is_suspect};
+use diagnosis::problems::{Call, Group, Problem, Report, Symptom, Target, Watchlist, is_suspect};
 use i18n::t;
 use protocol::{ClusterProblem, Impact, ProblemList, StatusIcon, View};
 
 use crate::changes::micros;
-use crate::diagrams::{DependencyTracker, DiagramContext, Subject};
+use crate::diagrams::{Dependencies, DependencyTracker, DiagramContext, Subject};
 use crate::item::{component_key, key_of};
 use crate::unexposed;
 use crate::world::{ChangedObject, World};
@@ -169,7 +169,10 @@ impl Problems {
         self.is_current = true;
         self.scanned = cx.now;
 
-        let Report { mut problems, unsettled, blocked_drains, mut visits } = self.scan(cx);
+        let Dependencies { calls, failing, graph_size } = self.dependencies.find(cx);
+        let Report { mut problems, unsettled, blocked_drains, mut visits } = self.scan(cx, calls);
+        visits += GRAPH_VISITS * graph_size;
+
         let mut count_with_withheld = None;
         if !self.withheld.is_empty() {
             count_with_withheld = Some(Group::all(&problems).len() as u32);
@@ -205,12 +208,15 @@ impl Problems {
         let withheld = count_with_withheld.map_or(0, |count| count - total);
         let unsettled =
             if total == 0 { unsettled.iter().map(impact).collect() } else { Vec::new() };
+        // A failing call could give away a problem that is withheld.
+        let failing_calls = if total + withheld == 0 { failing } else { Vec::new() };
         let list = ProblemList {
             total,
             by_view,
             problems: listed,
             withheld,
             unsettled,
+            failing_calls,
             assumptions,
             more_assumptions,
         };
@@ -242,8 +248,7 @@ impl Problems {
             && !*self.is_learners.entry(problem.id() + &problem.title).or_insert_with(follows_edit)
     }
 
-    fn scan(&mut self, cx: &DiagramContext<'_>) -> Report {
-        let (calls, graph_size) = self.dependencies.find(cx);
+    fn scan(&mut self, cx: &DiagramContext<'_>, calls: Vec<Call>) -> Report {
         let has_callers = |service: &Key| calls.iter().any(|call| call.service == *service);
         let deleting =
             self.deleting.iter().filter_map(|object| cx.world.object(object.kind, &object.key));
@@ -253,8 +258,7 @@ impl Problems {
             deleting.filter(|object| object.custom().is_none()).cloned().collect();
         self.watchlist.calls = calls;
 
-        let report = cx.facts.problems(&self.watchlist);
-        Report { visits: report.visits + GRAPH_VISITS * graph_size, ..report }
+        cx.facts.problems(&self.watchlist)
     }
 
     /// Updates the explanations, oldest first, as far as the budget allows. Returns their cost.

@@ -17,6 +17,9 @@ pub struct ProblemList {
     pub withheld: u32,
     /// While there is no problem, the first objects that don't work yet but may only need time.
     pub unsettled: Vec<Impact>,
+    /// While there is no problem, the first calls that Pods have recently made and that fail. A call
+    /// that a Pod has made only briefly isn't a problem, because it may have been a test.
+    pub failing_calls: Vec<Impact>,
     /// The first of the simulator's assumptions.
     pub assumptions: Vec<crate::AssumptionNote>,
     /// The number of further assumptions.
@@ -24,9 +27,12 @@ pub struct ProblemList {
 }
 
 impl ProblemList {
-    /// Returns whether nothing is wrong, hidden or still starting.
+    /// Returns whether nothing is wrong, failing, hidden or still starting.
     pub fn is_all_clear(&self) -> bool {
-        self.total == 0 && self.withheld == 0 && self.unsettled.is_empty()
+        self.total == 0
+            && self.withheld == 0
+            && self.unsettled.is_empty()
+            && self.failing_calls.is_empty()
     }
 
     /// Returns the number of problems that a diagram shows.

@@ -19,6 +19,8 @@ pub fn heading(list: &ProblemList, diagnosis: Diagnosis) -> Heading {
         Heading::plain(&t!("web-problems-count", total = list.total))
     } else if !list.unsettled.is_empty() {
         Heading::marked(StatusIcon::Creating, t!("web-problems-unsettled"))
+    } else if !list.failing_calls.is_empty() {
+        Heading::marked(StatusIcon::NotReady, t!("web-problems-failing-calls"))
     } else if list.is_all_clear() {
         Heading::marked(StatusIcon::Ready, t!("web-problems-none"))
     } else {
@@ -32,7 +34,7 @@ pub fn list(list: &ProblemList, now_s: u64, bus: &Bus) -> Html {
         return html! { <div class="problems"><p class="quiet">{ bus.diagnosis.off_text() }</p></div> };
     }
 
-    let ProblemList { total, problems, withheld, unsettled, .. } = list;
+    let ProblemList { total, problems, withheld, unsettled, failing_calls, .. } = list;
     let more = total - problems.len() as u32;
     html! {
         <div class="problems">
@@ -43,6 +45,10 @@ pub fn list(list: &ProblemList, now_s: u64, bus: &Bus) -> Html {
                 { impacts(unsettled, 0, bus) }
             } else if list.is_all_clear() {
                 <p class="quiet">{ t!("web-problems-none-note") }</p>
+            }
+            if !failing_calls.is_empty() {
+                <p class="quiet">{ t!("web-problems-failing-calls-note") }</p>
+                { impacts(failing_calls, 0, bus) }
             }
             if more > 0 {
                 <p class="quiet">{ t!("web-problems-more", more) }</p>

@@ -50,7 +50,7 @@ use crate::subject::{Family, lineage};
 use crate::traffic::Traffic;
 use crate::world::{ChangedObject, World};
 
-pub(crate) use application::dependencies::DependencyTracker;
+pub(crate) use application::dependencies::{Dependencies, DependencyTracker};
 pub use application::observed::ObservedCalls;
 pub(crate) use bounded::is_system;
 pub use config::shown as settings_shown;

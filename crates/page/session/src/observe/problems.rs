@@ -80,6 +80,10 @@ fn paragraphs(list: &ProblemList, now: Instant) -> Vec<String> {
         let symptoms = list.unsettled.iter().map(|symptom| symptom.text.clone());
         paragraphs.push(with_items(t!("problems-unsettled").into(), symptoms.collect()));
     }
+    if !list.failing_calls.is_empty() {
+        let calls = list.failing_calls.iter().map(|call| call.text.clone());
+        paragraphs.push(with_items(t!("problems-failing-calls").into(), calls.collect()));
+    }
     if list.withheld > 0 {
         paragraphs.push(t!("problems-withheld", count = list.withheld));
     }
@@ -122,6 +126,7 @@ fn json(list: &ProblemList, now: Instant) -> Json {
         ("total", i64::from(list.total).into()),
         ("problems", Json::Array(problems.collect())),
         ("unsettled", Json::Array(list.unsettled.iter().map(impact_json).collect())),
+        ("failingCalls", Json::Array(list.failing_calls.iter().map(impact_json).collect())),
         ("withheld", i64::from(list.withheld).into()),
         ("assumptions", Json::Array(list.assumptions.iter().map(assumption_json).collect())),
         ("moreAssumptions", i64::from(list.more_assumptions).into()),

@@ -10,6 +10,8 @@ use super::page::{Page, running};
 use crate::ProblemWatcher;
 
 const BAD_IMAGE: &str = "kubectl set image deployment/web nginx=ngnix:1.27";
+const DENY_ALL: &str = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, \
+                        metadata: {name: deny-all}, spec: {podSelector: {}}}";
 
 /// The ways to call the command that reach the terminal.
 const CALLS: [&str; 7] = [
@@ -64,6 +66,22 @@ fn a_workload_that_is_still_starting_is_named() {
         output(&mut running(), "kubectl create deployment new --image=redis; sleep 0.2; problems");
     assert!(text.contains("their desired state:\n  - Deployment new"), "{text}");
     assert!(!text.contains("Nothing is failing"), "{text}");
+}
+
+#[test]
+fn a_call_that_failed_once_is_named_until_it_works_but_is_no_problem() {
+    let mut page = running();
+    page.finish("kubectl create namespace shop");
+    page.finish("kubectl run api -n shop --image=nginx:1.27 --port=80 --expose; sleep 20");
+    page.finish(&format!("echo '{DENY_ALL}' | kubectl apply -n shop -f -; sleep 2"));
+
+    page.finish("kubectl exec deployment/web -- curl -m 1 http://api.shop; sleep 20");
+    let text = output(&mut page, "problems");
+    assert!(text.ends_with("keeps making it:\n  - web to api:80: Denied by policy\n"), "{text}");
+    assert!(page.problems.total == 0 && !page.problems.is_all_clear(), "{:?}", page.problems);
+
+    page.finish("kubectl delete networkpolicy deny-all -n shop; sleep 5");
+    assert_eq!(output(&mut page, "problems"), "Nothing is failing.\n");
 }
 
 #[test]

@@ -375,7 +375,8 @@ fn describe(edge: &Edge, target: &str) -> String {
     }
 }
 
-fn cause(status: CallStatus) -> &'static str {
+/// Returns why a call fails, in a few words.
+pub fn cause(status: CallStatus) -> &'static str {
     match status {
         CallStatus::Ok => "",
         CallStatus::Starting | CallStatus::NoEndpoints => t!("map-no-endpoints"),

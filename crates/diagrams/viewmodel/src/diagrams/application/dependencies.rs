@@ -3,9 +3,11 @@
 use api::object::Key;
 use base::Duration;
 use diagnosis::problems::{Call, CallFault};
+use i18n::t;
+use protocol::Impact;
 use protocol::model::application::CallStatus;
 
-use super::calls::Edge;
+use super::calls::{Edge, cause};
 use super::graph::Graph;
 use super::pods::PodIndex;
 use super::{Application, is_system, workloads};
@@ -19,10 +21,22 @@ const CALLED_FOR: Duration = Duration::secs(3);
 /// It stops being one once its next request is this late. A client that backs off doubles its
 /// pause.
 const IDLE_FOR: Duration = Duration::secs(15);
+/// The most failing calls that are named.
+const FAILING_MAX: usize = 10;
 
 /// Finds the dependencies of all workloads outside the system namespaces.
 #[derive(Default)]
 pub struct DependencyTracker(Application);
+
+/// What the call graph says about a cluster.
+pub struct Dependencies {
+    /// The calls to Services that their callers depend on.
+    pub calls: Vec<Call>,
+    /// The observed calls that the map draws as failing, whether their callers depend on them or not.
+    pub failing: Vec<Impact>,
+    /// The number of the graph's cards and edges.
+    pub graph_size: usize,
+}
 
 impl DependencyTracker {
     /// Notes a changed object.
@@ -30,8 +44,8 @@ impl DependencyTracker {
         self.0.touched(changed);
     }
 
-    /// Builds the call graph. Returns its calls to Services, and its number of cards and edges.
-    pub fn find(&mut self, cx: &DiagramContext<'_>) -> (Vec<Call>, usize) {
+    /// Builds the call graph, and lists its calls.
+    pub fn find(&mut self, cx: &DiagramContext<'_>) -> Dependencies {
         let Application { pods, references, probes, .. } = &mut self.0;
         if cx.world.count("Pod") <= PODS_MAX {
             pods.update(cx.world);
@@ -66,8 +80,21 @@ impl DependencyTracker {
                 fault: fault(cx.world, edge, service),
             });
         }
-        (calls, graph.nodes.len() + graph.edges.len())
+
+        let graph_size = graph.nodes.len() + graph.edges.len();
+        Dependencies { calls, failing: failing_calls(&graph), graph_size }
     }
+}
+
+fn failing_calls(graph: &Graph<'_>) -> Vec<Impact> {
+    let is_failing = |edge: &&Edge| edge.observed.is_some() && edge.status.is_failing();
+    let describe = |edge: &Edge| {
+        let caller = &graph.nodes[edge.from].item;
+        let (address, cause) = (&edge.address, cause(edge.status));
+        let text = t!("map-failing-call", caller = &caller.name, address, cause);
+        Impact { text, key: caller.key.clone() }
+    };
+    graph.edges.iter().filter(is_failing).take(FAILING_MAX).map(describe).collect()
 }
 
 fn fault(world: &World, edge: &Edge, service: &Key) -> Option<CallFault> {

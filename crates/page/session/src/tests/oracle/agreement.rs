@@ -15,6 +15,7 @@ type BoardCheck = fn(State<'_>, View, &Board) -> Check;
 pub const CHECKS: &[(&str, BoardCheck)] = &[
     ("the summary is the problem", summary_is_problem),
     ("a card with a problem is marked", cards_are_marked),
+    ("a failing call isn't all clear", failing_calls_are_listed),
     ("a namespace counts only listed problems", namespaces_count_listed_problems),
     ("Pods and nodes have the Cluster diagram's icons", icons_agree),
     ("a working arrow has an endpoint", arrows_have_endpoints),
@@ -51,6 +52,17 @@ fn cards_are_marked(state: State<'_>, _: View, board: &Board) -> Check {
         if let Some(problem) = problems.find(|problem| problem.key == item.key) {
             let title = Text::parse(&problem.title).english;
             ensure(card.problem.is_some(), format_args!("Problems lists {}: {title}", item.key))?;
+        }
+    }
+    Ok(())
+}
+
+fn failing_calls_are_listed(state: State<'_>, _: View, board: &Board) -> Check {
+    for item in board.items() {
+        let Model::Application(MapItem::Card(card)) = &item.model else { continue };
+        if let Some(call) = card.calls.iter().find(|call| call.status.is_failing()) {
+            let is_listed = !state.shown.problems.is_all_clear();
+            ensure(is_listed, format_args!("{} to {} is {:?}", item.key, call.to, call.status))?;
         }
     }
     Ok(())

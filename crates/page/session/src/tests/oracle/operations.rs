@@ -179,6 +179,7 @@ pub const OPERATIONS: &[Operation] = &[
         Run("kubectl delete networkpolicy deny-all -n $NAME"),
     ),
     change(POD, Request("http://web.default")),
+    change(POD, Request("http://web.default:81")),
     change(&["ingress"], Request("http://shop.example/")),
     change(
         &["configmap/settings"],
