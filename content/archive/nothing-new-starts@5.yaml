@@ -95,7 +95,7 @@ steps:
   hideDiagnosis: true
   text: |
     The Deployment `{app}` should have four replicas, but only three are running. Find out why, and fix it.
-    The fix isn't a command. Once you know the cause, use **Break something** in the **More** menu.
+    The fix isn't a command. Once you know the cause, use **Break something** above the diagram.
   checks:
   - expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: "{app}"}, status: {readyReplicas: 4}}
     text: "Four {app} Pods are ready"

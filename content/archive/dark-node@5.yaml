@@ -66,7 +66,7 @@ steps:
   hideDiagnosis: true
   text: |
     The Deployment is `{app}`. Find out what its two unready Pods have in common, and restore the cluster's full capacity.
-    The fix isn't a command. Once you know the cause, use **Break something** in the **More** menu.
+    The fix isn't a command. Once you know the cause, use **Break something** above the diagram.
   checks:
   - expect: {apiVersion: v1, kind: Node, status: {conditions: [{type: Ready, status: "True"}]}}
     atLeast: 3

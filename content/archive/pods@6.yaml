@@ -147,7 +147,7 @@ steps:
     - `kubectl logs shop -c wait-for-db --tail=5`{run}
     - `kubectl create service clusterip db --tcp=5432`{run}
 
-    The name is all that this lesson needs. No Pods are behind the Service, so **Problems** will report that it has no endpoints.
+    The name is all that this lesson needs. No Pods are behind the Service, so **Details** will report that it has no endpoints.
   checks:
   - expect:
       apiVersion: v1
@@ -233,7 +233,7 @@ steps:
 
     - `kubectl exec shop -c log-shipper -- kill 1`{run}
 
-    You can ignore the two Services under **Problems**. They have no endpoints, but `shop` only looks up their names.
+    You can ignore the two Services under **Details**. They have no endpoints, but `shop` only looks up their names.
   checks:
   - expect:
       apiVersion: v1

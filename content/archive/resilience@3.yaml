@@ -155,7 +155,7 @@ steps:
     Ready Pods don't tell you what happens during the next rollout or node upgrade. A **drill** does: it causes that event on a
     copy of your application, under traffic, and reports each problem as a **finding**.
 
-    Choose **Resilience test** in the diagram menu, and click **Test the file in the editor**. Select each finding and read its
+    Choose **Resilience test** in the diagram picker, and click **Test the file in the editor**. Select each finding and read its
     cause. By the end of this lesson, there will be none.
   predict: {ask: "Which component stops sending connections to a terminating Pod?", pick: component, answer: kube-proxy}
   checks:
@@ -166,7 +166,7 @@ steps:
     text: Both API Pods are ready
     why: The cafe-api Deployment isn't ready yet.
   hints:
-  - {after: 60s, text: "Click the first command. The diagram menu is above the diagram."}
+  - {after: 60s, text: "Click the first command. The button above the diagram that names it opens the picker."}
   solution: [kubectl apply -f cafe.yaml]
   quiz:
     ask: What can the resilience test tell you?

@@ -262,7 +262,7 @@ steps:
   hints:
   - when: {expect: {apiVersion: v1, kind: Service, metadata: {name: storefront, labels: {app: website}}}}
     text: That label is on the Service itself. The selector is under `spec`.
-  - {after: 60s, text: "Change the value under `spec.selector` in the Editor, then click **Apply**."}
+  - {after: 60s, text: "Change the value under `spec.selector` in **Files**, then click **Apply**."}
   solution: [kubectl set selector service storefront app=website]
   alternatives:
   - - apply: |
@@ -296,7 +296,7 @@ steps:
     - `kubectl exec deploy/client -- wget -qO- -T 2 http://web:8080/`{run}
 
     Find the cause and fix the Service. Clients must still connect on port 8080, and you may not change the Deployment.
-    You can open any live object in the Editor with `kubectl edit KIND NAME`.
+    You can open any live object in the editor with `kubectl edit KIND NAME`.
   hideDiagnosis: true
   checks:
   - request: {get: "http://storefront:8000/", times: 3}
@@ -552,5 +552,3 @@ next: |
   - [Service](https://kubernetes.io/docs/concepts/services-networking/service/)
   - [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
   - [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)
-
-  To practice without guidance, open **Learn** and pick an incident in which the shop doesn't respond.

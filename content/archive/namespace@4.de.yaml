@@ -234,5 +234,3 @@ next: |
   - [Namespaces](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)
   - [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
   - [Multi-tenancy](https://kubernetes.io/docs/concepts/security/multi-tenancy/)
-
-  Damit hast du die Grundlagen abgeschlossen. Mach mit den Workloads weiter oder teste dein Wissen an einem Incident.

@@ -291,6 +291,10 @@ steps:
     keep: true
     text: Six web Pods are ready
     why: "Ready Pods: {readyReplicas} of 6."
+  - staysAvailable: {deployment: web, atLeast: 5}
+    keep: true
+    text: At most one web Pod was down at a time
+    why: More Pods were down at once than the PDB allows. Choose Reset step to try again.
   failed:
     when: {ran: kubectl drain --disable-eviction}
     text: "With `--disable-eviction`, kubectl deletes the Pods instead of evicting them, which bypasses the PDB."
@@ -358,6 +362,11 @@ steps:
     why: Its PDB no longer requires a ready Pod.
   - expect: {apiVersion: v1, kind: Node, metadata: {name: node-3}, spec: {unschedulable: true}}
     text: node-3 is cordoned
+    why: The node is still schedulable.
+  - staysAvailable: {deployment: ledger, namespace: finance, atLeast: 1}
+    keep: true
+    text: The application always had a ready Pod
+    why: It had none for a while. Choose Reset step to try again.
   failed:
     when:
       expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: ledger, namespace: finance}, status: {readyReplicas: {$atLeast: 1}}}

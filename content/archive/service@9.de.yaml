@@ -114,7 +114,7 @@ steps:
   - {text: Der Selector von storefront passt auf keinen Pod, why: Der Selector ist noch nicht app=website.}
   hints:
   - Dieses Label hängt am Service selbst. Der Selector steht unter `spec`.
-  - Ändere im Editor den Wert unter `spec.selector` und klicke auf **Anwenden**.
+  - Ändere unter **Dateien** den Wert unter `spec.selector` und klicke auf **Anwenden**.
   quiz:
     ask: Was passiert, wenn der Selector eines Service auf keinen Pod passt?
     options:
@@ -268,5 +268,3 @@ next: |
   - [Service](https://kubernetes.io/docs/concepts/services-networking/service/)
   - [DNS for Services and Pods](https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/)
   - [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/)
-
-  Wenn du ohne Anleitung üben möchtest, öffne **Lernen** und wähle einen Incident, in dem der Shop nicht antwortet.

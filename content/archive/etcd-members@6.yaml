@@ -232,7 +232,7 @@ steps:
     You're on call, and kubectl is timing out. Use `etcdctl endpoint` to see the outage as the API server does: which
     members are unreachable, and what does the remaining one report?
 
-    Then repair the network with **Break something** in the **More** menu until every member is healthy. Prove that writes work
+    Then repair the network with **Break something** above the diagram until every member is healthy. Prove that writes work
     by creating a ConfigMap named `again`.
   checks:
   - script: etcdctl endpoint health --cluster

@@ -381,6 +381,13 @@ steps:
     hold: 2s
     text: ledger runs nginx:1.27 with the Recreate strategy
     why: The strategy or the image is different, or the Pods aren't ready yet.
+  # Only a rolling update scales the old ReplicaSet down one Pod at a time.
+  - expect: {apiVersion: v1, kind: Event, involvedObject: {kind: Deployment, name: ledger}, message: {$matches: from 2 to 1$}}
+    atLeast: 0
+    atMost: 0
+    keep: true
+    text: No rolling update has mixed the versions
+    why: The old Pods were stopped one at a time, as in a rolling update. Choose Reset step to try again.
   failed:
     when: {expect: {apiVersion: apps/v1, kind: Deployment, metadata: {name: ledger}, spec: {paused: false, strategy: {type: RollingUpdate}, template: {spec: {containers: [{image: "nginx:1.27"}]}}}}}
     text: That was a rolling update, so the versions overlapped. The strategy has to change before the image, or along with it.

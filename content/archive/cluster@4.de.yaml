@@ -225,8 +225,7 @@ next: |
   4. Ein Pod hat einen Node, startet aber nicht: das kubelet oder die Container-Runtime dieses Nodes.
 
   Die Control Plane ist hier für kubectl unsichtbar, wie bei einem Managed Service. Bei kubeadm läuft sie in Form von
-  Static Pods in `kube-system`. Um Image-Builds, die Installation mit kubeadm oder Upgrades zu üben, brauchst du einen
-  echten Cluster.
+  Static Pods in `kube-system`. Um die Installation mit kubeadm oder Upgrades zu üben, brauchst du einen echten Cluster.
 
   In der Kubernetes-Dokumentation (englisch):
 

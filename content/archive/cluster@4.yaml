@@ -413,7 +413,7 @@ next: |
   4. A Pod has a node but doesn't start: that node's kubelet or container runtime.
 
   The control plane here is hidden from kubectl, as on a managed service. With kubeadm, it runs as static Pods in
-  `kube-system`. To practice building images, installing with kubeadm or upgrading, you need a real cluster.
+  `kube-system`. To practice installing with kubeadm or upgrading, you need a real cluster.
 
   In the Kubernetes documentation:
 

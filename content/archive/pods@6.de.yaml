@@ -54,7 +54,7 @@ steps:
     - `kubectl logs shop -c wait-for-db --tail=5`{run}
     - `kubectl create service clusterip db --tcp=5432`{run}
 
-    Diese Lektion braucht nur den Namen. Hinter dem Service stehen keine Pods, deshalb meldet **Probleme**, dass er keine Endpoints hat.
+    Diese Lektion braucht nur den Namen. Hinter dem Service stehen keine Pods, deshalb meldet **Details**, dass er keine Endpoints hat.
   checks:
   - {text: wait-for-db ist abgeschlossen, why: Der Init-Container wartet noch auf db.}
   - {text: Der ClusterIP-Service db hat den Port 5432}
@@ -110,7 +110,7 @@ steps:
 
     - `kubectl exec shop -c log-shipper -- kill 1`{run}
 
-    Die beiden Services unter **Probleme** kannst du ignorieren. Sie haben keine Endpoints, aber `shop` schlägt nur ihre Namen nach.
+    Die beiden Services unter **Details** kannst du ignorieren. Sie haben keine Endpoints, aber `shop` schlägt nur ihre Namen nach.
   checks:
   - {text: Der Sidecar wurde neu gestartet, why: Er hat noch 0 Neustarts.}
   - {text: Der Container web läuft, why: Der Container web ist nicht bereit.}

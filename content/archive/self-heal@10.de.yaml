@@ -126,7 +126,7 @@ steps:
     3. Das Template für jeden neuen Pod.
     4. Das **Image**, aus dem der Container startet. nginx ist ein Webserver.
 
-    Der Traffic ist zurückgegangen, zwei Pods reichen. Ändere die Datei im **Editor** und klicke auf **Anwenden**.
+    Der Traffic ist zurückgegangen, zwei Pods reichen. Ändere die Datei unter **Dateien** und klicke auf **Anwenden**.
   checks:
   - {text: Zwei Replicas mit nginx:1.27 sind gewünscht und bereit, why: "Gewünscht: {spec.replicas}. Bereit: {readyReplicas}."}
   hints:

@@ -48,17 +48,21 @@ manifests: |
     name: {secret.old}
   type: kubernetes.io/tls
   stringData:
-    tls.key: not-a-real-key
+    tls.key: |  # A public demo key. Never use it for a real site.
+      -----BEGIN PRIVATE KEY-----
+      MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgD/tVgNIvhJb8dvMf
+      GdGljFrG6LXK3OGedrBJm9uMramhRANCAAR1kciyRIkZ07fn6rs02+8tUi6dTZrI
+      m5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyPSsXs
+      -----END PRIVATE KEY-----
     tls.crt: |
       -----BEGIN CERTIFICATE-----
-      MIIBcjCCARmgAwIBAgIBATAKBggqhkjOPQQDAjASMRAwDgYDVQQDDAdTaG9wIENB
-      MB4XDTI1MDkwMTAwMDAwMFoXDTI1MTIyMDAwMDAwMFowFzEVMBMGA1UEAwwMc2hv
-      cC5leGFtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEGCi+DqoyOx7b73v2
-      2d35JgSK0OxiQF+VeerFfi0cV4IJGDjKUjOuqJ8Ds+fPGAVBE51Z5qG62BJlfb85
-      n8ZFi6NbMFkwFwYDVR0RBBAwDoIMc2hvcC5leGFtcGxlMB0GA1UdDgQWBBTUzBQp
-      n9CqfAZlmK82Ps9YAWkBuzAfBgNVHSMEGDAWgBTDrVow8RzEmS5dL4GLjKHOAlN6
-      yzAKBggqhkjOPQQDAgNHADBEAiAygEp6HnYvp22EgBCCM+4XuGxAYEvuu1GdK2lI
-      fVudEgIgdLwhPbAvU+D+1SLhwPejQc3pq4J8OezjZqWUzQzPIXY=
+      MIIBMjCB2aADAgECAgEBMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB1Nob3AgQ0Ew
+      HhcNMjUwOTAxMDAwMDAwWhcNMjUxMjIwMDAwMDAwWjAXMRUwEwYDVQQDDAxzaG9w
+      LmV4YW1wbGUwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAR1kciyRIkZ07fn6rs0
+      2+8tUi6dTZrIm5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyP
+      SsXsoxswGTAXBgNVHREEEDAOggxzaG9wLmV4YW1wbGUwCgYIKoZIzj0EAwIDSAAw
+      RQIhANK1aSHcMLps6Jl97F+O+bPrj5OklF/51ppSXW8acnYdAiBvJtbBXYI0Rcdh
+      oSTWOvVwvrUrbGDJXFZoG7zFQWt2LA==
       -----END CERTIFICATE-----
   ---
   apiVersion: v1
@@ -67,17 +71,21 @@ manifests: |
     name: {secret.new}
   type: kubernetes.io/tls
   stringData:
-    tls.key: not-a-real-key
+    tls.key: |  # A public demo key. Never use it for a real site.
+      -----BEGIN PRIVATE KEY-----
+      MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgD/tVgNIvhJb8dvMf
+      GdGljFrG6LXK3OGedrBJm9uMramhRANCAAR1kciyRIkZ07fn6rs02+8tUi6dTZrI
+      m5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyPSsXs
+      -----END PRIVATE KEY-----
     tls.crt: |
       -----BEGIN CERTIFICATE-----
-      MIIBcjCCARmgAwIBAgIBATAKBggqhkjOPQQDAjASMRAwDgYDVQQDDAdTaG9wIENB
-      MB4XDTI1MTIxNTAwMDAwMFoXDTM2MDEwMTAwMDAwMFowFzEVMBMGA1UEAwwMc2hv
-      cC5leGFtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEyeOWOECDoEBoys5H
-      kWj3g4rYIx2cY3XplEfDMJdjMeeXSIrEY/Nvja8wGAYbl/CH/kCkraFvZLcq2t8t
-      LmlYN6NbMFkwFwYDVR0RBBAwDoIMc2hvcC5leGFtcGxlMB0GA1UdDgQWBBRQsEWg
-      6WcUXz7lmut7TgcAUmYnPTAfBgNVHSMEGDAWgBTDrVow8RzEmS5dL4GLjKHOAlN6
-      yzAKBggqhkjOPQQDAgNHADBEAiA+nvH6yNOmiRr+G+YLiUz5q60qhIg5j8Yfa5F9
-      CJBClQIgaEhVPS5qd6C9msRpa03LyUCGH+uppWThGQt7ACZaE6s=
+      MIIBMTCB2aADAgECAgEBMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB1Nob3AgQ0Ew
+      HhcNMjUxMjE1MDAwMDAwWhcNMzYwMTAxMDAwMDAwWjAXMRUwEwYDVQQDDAxzaG9w
+      LmV4YW1wbGUwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAR1kciyRIkZ07fn6rs0
+      2+8tUi6dTZrIm5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyP
+      SsXsoxswGTAXBgNVHREEEDAOggxzaG9wLmV4YW1wbGUwCgYIKoZIzj0EAwIDRwAw
+      RAIgAO6bbzHM+hItVBD5eaMHpvKJYB4I3eFgd4s80MrroxYCIHPvDlm1uCPZQ/x/
+      05YVqydOWBYjJMwExGzcNFi+dytz
       -----END CERTIFICATE-----
   ---
   apiVersion: networking.k8s.io/v1

@@ -247,7 +247,7 @@ steps:
     3. The template for each new Pod.
     4. The **image** that the container starts from. nginx is a web server.
 
-    Traffic has dropped, and two Pods are enough. Change the file in the **Editor**, and click **Apply**.
+    Traffic has dropped, and two Pods are enough. Change the file in **Files**, and click **Apply**.
   checks:
   - expect:
       apiVersion: apps/v1

@@ -69,17 +69,21 @@ manifests: |
     name: shop-tls
   type: kubernetes.io/tls
   stringData:
-    tls.key: the model looks at the certificate alone
+    tls.key: |  # A public demo key. Never use it for a real site.
+      -----BEGIN PRIVATE KEY-----
+      MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgD/tVgNIvhJb8dvMf
+      GdGljFrG6LXK3OGedrBJm9uMramhRANCAAR1kciyRIkZ07fn6rs02+8tUi6dTZrI
+      m5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyPSsXs
+      -----END PRIVATE KEY-----
     tls.crt: |
       -----BEGIN CERTIFICATE-----
-      MIIBcjCCARmgAwIBAgIBATAKBggqhkjOPQQDAjASMRAwDgYDVQQDDAdTaG9wIENB
-      MB4XDTI1MTIxNTAwMDAwMFoXDTM2MDEwMTAwMDAwMFowFzEVMBMGA1UEAwwMc2hv
-      cC5leGFtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEyeOWOECDoEBoys5H
-      kWj3g4rYIx2cY3XplEfDMJdjMeeXSIrEY/Nvja8wGAYbl/CH/kCkraFvZLcq2t8t
-      LmlYN6NbMFkwFwYDVR0RBBAwDoIMc2hvcC5leGFtcGxlMB0GA1UdDgQWBBRQsEWg
-      6WcUXz7lmut7TgcAUmYnPTAfBgNVHSMEGDAWgBTDrVow8RzEmS5dL4GLjKHOAlN6
-      yzAKBggqhkjOPQQDAgNHADBEAiA+nvH6yNOmiRr+G+YLiUz5q60qhIg5j8Yfa5F9
-      CJBClQIgaEhVPS5qd6C9msRpa03LyUCGH+uppWThGQt7ACZaE6s=
+      MIIBMTCB2aADAgECAgEBMAoGCCqGSM49BAMCMBIxEDAOBgNVBAMMB1Nob3AgQ0Ew
+      HhcNMjUxMjE1MDAwMDAwWhcNMzYwMTAxMDAwMDAwWjAXMRUwEwYDVQQDDAxzaG9w
+      LmV4YW1wbGUwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAR1kciyRIkZ07fn6rs0
+      2+8tUi6dTZrIm5gt2BMyKpOG9Vrhd3e2jqfvI86VoI+vD74q3xewznxVnKQhLTyP
+      SsXsoxswGTAXBgNVHREEEDAOggxzaG9wLmV4YW1wbGUwCgYIKoZIzj0EAwIDRwAw
+      RAIgAO6bbzHM+hItVBD5eaMHpvKJYB4I3eFgd4s80MrroxYCIHPvDlm1uCPZQ/x/
+      05YVqydOWBYjJMwExGzcNFi+dytz
       -----END CERTIFICATE-----
   ---
   apiVersion: networking.k8s.io/v1
@@ -481,11 +485,16 @@ steps:
     text: The rule applies only to blog.example
     why: No Ingress has a rule for that host.
   hints:
-  - when: {script: "kubectl get ingress blog && kubectl get ingress blog -n blog"}
-    text: "Two Ingresses now claim `blog.example`, and the older one wins. Delete the one in `default`."
+  - when:
+      all:
+      - expect: {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: default}, spec: {rules: [{host: blog.example}]}}
+      - any:
+        - ran: kubectl apply -n blog -f blog-ingress.yaml
+        - script: "grep -q 'namespace: *blog' blog-ingress.yaml"
+    text: "Two Ingresses can't have the same host and path, even in different namespaces. Delete the one in `default`, then apply the one for `blog`."
   - {after: 90s, text: "What does the Backends column show? `kubectl describe ingress blog`{run}"}
   - {after: 150s, text: "Compare the namespaces: `kubectl get ingresses,services -A`{run}"}
-  - {after: 240s, text: "An Ingress can only refer to Services in its own namespace. Delete it, set `metadata.namespace`, and apply it again."}
+  - {after: 240s, text: "An Ingress can only refer to Services in its own namespace. Delete it first, because the controller rejects a second Ingress for the same host and path. Then set `metadata.namespace`, and apply it again."}
   solution:
   - kubectl apply -f blog-app.yaml
   - kubectl delete ingress blog --ignore-not-found
@@ -509,6 +518,7 @@ steps:
   - [kubectl apply -f blog-app.yaml, kubectl apply -n blog -f blog-ingress.yaml]
   wrong:
   - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; kubectl apply -n blog -f blog-ingress.yaml", hint: Two Ingresses}
+  - {run: "kubectl apply -f blog-app.yaml -f blog-ingress.yaml; sleep 5; yq -i '.metadata.namespace = \"blog\"' blog-ingress.yaml; kubectl apply -f blog-ingress.yaml", hint: Two Ingresses}
   accepted:
   - {change: change Ingress/blog metadata.name, reason: The text doesn't name the Ingress.}
 - name: cafe

@@ -234,7 +234,7 @@ steps:
     # Your turn: write the prod overlay
 
     Complete the overlay with `nano prod/kustomization.yaml`{run}, without changing the base. Apply it with
-    `kubectl apply -k`, because the Editor's **Apply** button takes only plain manifests. Production needs:
+    `kubectl apply -k`, because the editor's **Apply** button takes only plain manifests. Production needs:
 
     - the `prod` namespace
     - three replicas of `nginx:1.27`

@@ -523,5 +523,3 @@ next: |
   - [Namespaces](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/)
   - [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
   - [Multi-tenancy](https://kubernetes.io/docs/concepts/security/multi-tenancy/)
-
-  That completes the Fundamentals track. Continue with Workloads, or test yourself on an incident.
