@@ -93,7 +93,8 @@ impl<'a> Graph<'a> {
             let status = workload.state(cx.world, verdict.as_ref());
             let counts_pods =
                 workload.census.live() > 0 || !workload.is_batch() && workload.id.kind != "Pod";
-            let ready = workload.census.ready();
+            // The census would include the Pods of a deleted workload with the same name.
+            let ready = verdict.as_ref().map_or(workload.census.ready(), |it| it.replicas.ready);
 
             let node = graph.add(&workload.id, Role::Workload, status);
             node.workload = Some(index);

@@ -212,12 +212,13 @@ impl<'a> Workload<'a> {
 
     /// Counts the live Pods, and those that the workload desires but doesn't have.
     pub fn expected_pods(&self, world: &World, verdict: Option<&verdict::Workload>) -> u32 {
-        let desired = match verdict {
+        let live = self.census.live();
+        let lacking = match verdict {
             Some(verdict) if verdict.state == WorkloadState::Deleting => 0,
-            Some(verdict) => verdict.replicas.desired,
-            None => self.first_pods_of_job(world).unwrap_or(0),
+            Some(verdict) => verdict.replicas.desired.saturating_sub(verdict.replicas.existing),
+            None => self.first_pods_of_job(world).unwrap_or(0).saturating_sub(live),
         };
-        desired.max(self.census.live())
+        live + lacking
     }
 
     /// Returns how many Pods a Job will start with, if its controller hasn't started it yet. Later,

@@ -146,7 +146,12 @@ fn ready_pods(&Drawn { api, item, object: workload, .. }: &Drawn<'_>) -> Check {
     };
 
     let Some(drawn) = drawn else { return Ok(()) };
-    let ready = api.pods_of(workload).iter().filter(|pod| pod.is_ready()).count();
+
+    // A deleted workload with the same name may have left Pods behind.
+    let is_child =
+        |object: &ApiObject| object.object.meta().is_controlled_by(workload.object.meta());
+    let is_own = |pod: &ApiObject| is_child(pod) || api.controller(pod).is_some_and(is_child);
+    let ready = api.pods_of(workload).iter().filter(|pod| pod.is_ready() && is_own(pod)).count();
     ensure(drawn == ready.to_string(), format_args!("{ready} Pods are ready, and not {drawn}"))
 }
 

@@ -381,3 +381,16 @@ fn customers_follow_the_shop_through_its_failures() {
     ];
     check(BARE, View::Shop, Some("service/default/web"), steps, "shop-ready");
 }
+
+#[test]
+fn a_recreated_deployment_does_not_count_the_pods_of_its_predecessor() {
+    for view in [View::Application, View::Namespace, View::Deployment, View::Cluster] {
+        let steps = vec![
+            run(WEB, 10),
+            inject(Fault::Unplug(ControllerManager, "".into()), 1),
+            run("kubectl delete deployment web --wait=false", 1),
+            run("kubectl create deployment web --image=nginx:1.27", 4),
+        ];
+        check(BARE, view, Some("deployment/default/web"), steps, "");
+    }
+}
