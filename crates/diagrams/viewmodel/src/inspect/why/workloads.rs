@@ -1,10 +1,11 @@
 //! Describes the state of workloads and HPAs, in the words of their diagrams.
 
+use api::apps::v1::Deployment;
 use api::batch::v1::Job;
 use api::{Key, Kind as _, Object};
 use diagnosis::commands::within;
 use diagnosis::verdict::{
-    Autoscaler, CronJobState, CronJobVerdict, JobVerdict, Workload, WorkloadState,
+    Autoscaler, CronJobState, CronJobVerdict, JobVerdict, Objects, Workload, WorkloadState,
 };
 use i18n::t;
 use protocol::{Answer, StatusIcon};
@@ -23,9 +24,7 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
     let objects = source.objects();
     let now = source.now();
     if let Some(workload) = Workload::of(objects, object, now) {
-        let is_revision =
-            object.meta().controller().is_some_and(|owner| owner.kind == "Deployment");
-        if is_revision && workload.state == WorkloadState::Empty {
+        if workload.state == WorkloadState::Empty && has_deployment(object, objects) {
             return Some(says(StatusIcon::Plain, t!("why-workload-old-revision")));
         }
         return Some(verdicts::workload(&workload));
@@ -48,4 +47,12 @@ pub fn of(object: &Object, source: &dyn Source) -> Option<Answer> {
         return Some(verdicts::job(objects, &job));
     }
     Autoscaler::of(objects, object, now).map(|autoscaler| verdicts::autoscaler(&autoscaler))
+}
+
+/// Returns whether the Deployment that controls a ReplicaSet still exists.
+fn has_deployment(set: &Object, objects: &dyn Objects) -> bool {
+    let Some(owner) = set.meta().controller() else { return false };
+    let key = Key::new(set.meta().namespace.clone(), owner.name.clone());
+    let deployment = objects.find(Deployment::INFO, &key);
+    deployment.is_some_and(|deployment| set.meta().is_controlled_by(deployment.meta()))
 }
