@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use api::core::v1::{Pod, Service};
+use api::core::v1::{Node, Pod, Service};
 use network::{Call, HopKind, HttpRequest, IpAddr, Origin, Payload, Protocol, To, Trace};
 use protocol::{Item, Kind, StatusIcon};
 
@@ -97,7 +97,11 @@ fn checked_cells<'a>(claim: &Claim<'a>) -> Result<Vec<&'a Item>, String> {
 /// Connects the members of two rows in each way, and returns the policies that deny that, if any.
 fn denials(claim: &Claim<'_>, from: &str, to: &str, port: Option<u16>) -> BTreeSet<Option<String>> {
     let sources: Vec<IpAddr> = pods(claim, from).into_iter().filter_map(ip_of).collect();
-    let mut calls = if from == OUTSIDE { external_requests(claim) } else { Vec::new() };
+    let mut calls = Vec::new();
+    if from == OUTSIDE {
+        calls.extend(ingress_requests(claim));
+        calls.extend(service_connections(claim));
+    }
     for source in sources {
         let call = |to, port| connection(Origin::Pod(source), to, port);
         if to == OUTSIDE {
@@ -121,7 +125,7 @@ fn denials(claim: &Claim<'_>, from: &str, to: &str, port: Option<u16>) -> BTreeS
         let by = if arrives_at(trace, &destinations) { None } else { denied_by(trace) };
         denials.insert(by.map(str::to_owned));
     }
-    // A load balancer's clients are covered by the rules about Services.
+    // Without a route, no policy applies.
     if calls.is_empty() {
         denials.insert(None);
     }
@@ -172,9 +176,34 @@ fn ports_of(claim: &Claim<'_>, pod: &ApiObject) -> Vec<u16> {
     ports.into_iter().collect()
 }
 
+fn external_client() -> Origin {
+    Origin::Outside("203.0.113.9".parse().unwrap())
+}
+
+/// Returns a connection to each port of a load balancer, and to each node port of each node.
+fn service_connections(claim: &Claim<'_>) -> Vec<Call> {
+    let nodes = claim.api.all("node").flat_map(|node| &node.typed::<Node>().status.addresses);
+    let node_ips: Vec<IpAddr> = nodes.filter_map(|it| it.address.parse().ok()).collect();
+
+    let mut calls = Vec::new();
+    for service in claim.api.all("service").map(ApiObject::typed::<Service>) {
+        for port in &service.spec.ports {
+            let balancers = service.status.load_balancer.ingress.iter();
+            for ip in balancers.filter_map(|it| it.ip.parse().ok()) {
+                calls.push(connection(external_client(), ip, port.port as u16));
+            }
+            if port.node_port != 0 {
+                let call = |ip: &IpAddr| connection(external_client(), *ip, port.node_port as u16);
+                calls.extend(node_ips.iter().map(call));
+            }
+        }
+    }
+    calls
+}
+
 /// Returns a request for each rule of an Ingress.
-fn external_requests(claim: &Claim<'_>) -> Vec<Call> {
-    let from = Origin::Outside("203.0.113.9".parse().unwrap());
+fn ingress_requests(claim: &Claim<'_>) -> Vec<Call> {
+    let from = external_client();
     let mut calls = Vec::new();
     for ingress in claim.api.all("ingress").map(ApiObject::typed::<api::networking::v1::Ingress>) {
         let Some(address) = ingress.status.load_balancer.ingress.first() else { continue };
