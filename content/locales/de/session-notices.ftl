@@ -27,7 +27,7 @@ open-remote-unknown = Diese Datei lässt sich nicht öffnen, weil sie weder Szen
 problems-none = Nichts schlägt fehl.
 problems-not-replayed = Eine Wiederholung hat die damalige Liste nicht. Führe problems noch einmal aus, um die aktuelle zu sehen.
 problems-unsettled = Diese Objekte haben ihren gewünschten Zustand nicht erreicht:
-problems-failing-calls = Diese Aufrufe der letzten Minute schlagen fehl. Ein Aufruf zählt nur als Problem, wenn ein Pod ihn ständig wiederholt:
+problems-failing-calls = Diese Aufrufe schlagen fehl. Eine einzelne Anfrage kann ein Test sein und zählt daher nicht als Problem:
 problems-assumptions = Orrery hat Folgendes geraten oder ignoriert, daher kann sich ein echter Cluster anders verhalten:
 problems-more = { $more ->
     [one] 1 weiteres Problem ist nicht aufgeführt.

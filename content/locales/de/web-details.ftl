@@ -29,7 +29,7 @@ web-problems-none-note = Fehlschlagende Pods, Services ohne Endpoints und andere
 web-problems-unsettled = Funktioniert noch nicht
 web-problems-unsettled-note = Diese Objekte haben ihren gewünschten Zustand nicht erreicht.
 web-problems-failing-calls = Fehlschlagende Aufrufe
-web-problems-failing-calls-note = Diese Aufrufe der letzten Minute schlagen fehl. Ein Aufruf zählt nur als Problem, wenn ein Pod ihn ständig wiederholt.
+web-problems-failing-calls-note = Diese Aufrufe schlagen fehl. Eine einzelne Anfrage kann ein Test sein und zählt daher nicht als Problem.
 web-problems-withheld = { $count ->
     [one] 1 Problem ist ausgeblendet, weil du es in einem späteren Schritt finden sollst.
    *[other] { $count } Probleme sind ausgeblendet, weil du sie in späteren Schritten finden sollst.

@@ -27,7 +27,7 @@ open-remote-unknown = Can't open this file because it isn't a scenario, lesson, 
 problems-none = Nothing is failing.
 problems-not-replayed = A replay doesn't have the list of that time. Run problems again for the current one.
 problems-unsettled = These objects haven't reached their desired state:
-problems-failing-calls = These recent calls fail. A call counts as a problem only if a Pod keeps making it:
+problems-failing-calls = These calls fail. A single request may be a test, so it doesn't count as a problem:
 problems-assumptions = Orrery guessed or ignored these things, so a real cluster may behave differently:
 problems-more = { $more ->
     [one] 1 more problem isn't listed.

@@ -33,7 +33,7 @@ web-problems-none-note = Failing Pods, Services without endpoints and other prob
 web-problems-unsettled = Not working yet
 web-problems-unsettled-note = These objects haven't reached their desired state.
 web-problems-failing-calls = Failing calls
-web-problems-failing-calls-note = These recent calls fail. A call counts as a problem only if a Pod keeps making it.
+web-problems-failing-calls-note = These calls fail. A single request may be a test, so it doesn't count as a problem.
 web-problems-withheld = { $count ->
     [one] 1 problem is hidden, because a later step asks you to find it.
    *[other] { $count } problems are hidden, because later steps ask you to find them.

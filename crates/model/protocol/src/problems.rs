@@ -17,7 +17,7 @@ pub struct ProblemList {
     pub withheld: u32,
     /// While there is no problem, the first objects that don't work yet but may only need time.
     pub unsettled: Vec<Impact>,
-    /// While there is no problem, the first calls that Pods have recently made and that fail. A call
+    /// While there is no problem, the first calls that the Application map draws as failing. A call
     /// that a Pod has made only briefly isn't a problem, because it may have been a test.
     pub failing_calls: Vec<Impact>,
     /// The first of the simulator's assumptions.

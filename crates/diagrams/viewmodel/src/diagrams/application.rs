@@ -76,6 +76,7 @@ impl Diagram for Application {
     fn touched(&mut self, touched: &ChangedObject) {
         match touched.kind {
             "Pod" => self.pods.touch(&touched.key),
+            "NetworkPolicy" => self.probes.invalidate(),
             "ConfigMap" | "Secret" => self.references.invalidate(&touched.key.namespace),
             _ => {}
         }

@@ -77,7 +77,7 @@ fn a_call_that_failed_once_is_named_until_it_works_but_is_no_problem() {
 
     page.finish("kubectl exec deployment/web -- curl -m 1 http://api.shop; sleep 20");
     let text = output(&mut page, "problems");
-    assert!(text.ends_with("keeps making it:\n  - web to api:80: Denied by policy\n"), "{text}");
+    assert!(text.ends_with("as a problem:\n  - web to api:80: Denied by policy\n"), "{text}");
     assert!(page.problems.total == 0 && !page.problems.is_all_clear(), "{:?}", page.problems);
 
     page.finish("kubectl delete networkpolicy deny-all -n shop; sleep 5");

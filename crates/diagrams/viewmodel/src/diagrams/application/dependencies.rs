@@ -32,7 +32,7 @@ pub struct DependencyTracker(Application);
 pub struct Dependencies {
     /// The calls to Services that their callers depend on.
     pub calls: Vec<Call>,
-    /// The observed calls that the map draws as failing, whether their callers depend on them or not.
+    /// The calls that the map draws as failing, whether their callers depend on them or not.
     pub failing: Vec<Impact>,
     /// The number of the graph's cards and edges.
     pub graph_size: usize,
@@ -87,14 +87,14 @@ impl DependencyTracker {
 }
 
 fn failing_calls(graph: &Graph<'_>) -> Vec<Impact> {
-    let is_failing = |edge: &&Edge| edge.observed.is_some() && edge.status.is_failing();
     let describe = |edge: &Edge| {
         let caller = &graph.nodes[edge.from].item;
         let (address, cause) = (&edge.address, cause(edge.status));
         let text = t!("map-failing-call", caller = &caller.name, address, cause);
         Impact { text, key: caller.key.clone() }
     };
-    graph.edges.iter().filter(is_failing).take(FAILING_MAX).map(describe).collect()
+    let failing = graph.edges.iter().filter(|edge| edge.status.is_failing());
+    failing.take(FAILING_MAX).map(describe).collect()
 }
 
 fn fault(world: &World, edge: &Edge, service: &Key) -> Option<CallFault> {

@@ -10,6 +10,8 @@ use crate::diagrams::DiagramContext;
 
 /// How long a verdict is reused.
 const VALID_FOR: Duration = Duration::secs(1);
+/// How long it may take until a changed policy is enforced. No verdict is reused meanwhile.
+const PROPAGATION: Duration = Duration::millis(200);
 
 /// A connection between two Pods.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -34,15 +36,32 @@ pub struct Verdict {
 #[derive(Default)]
 pub struct PolicyProbes {
     verdicts: HashMap<Probe, Verdict>,
+    /// When the verdicts began to be collected, or `None` if they can't be reused.
     since: Option<Instant>,
+    /// When the first check after the latest change to a policy took place.
+    changed_at: Option<Instant>,
+    has_new_change: bool,
 }
 
 impl PolicyProbes {
+    /// Notes that a NetworkPolicy has changed.
+    pub fn invalidate(&mut self) {
+        self.has_new_change = true;
+        self.since = None;
+    }
+
     /// Returns the verdict for each probe.
     pub fn check(&mut self, cx: &DiagramContext<'_>, probes: &[&Probe]) -> Vec<Verdict> {
-        if self.since.is_none_or(|since| cx.now < since || cx.now.since(since) >= VALID_FOR) {
+        if std::mem::take(&mut self.has_new_change) {
+            self.changed_at = Some(cx.now);
+        }
+
+        let is_within = |start: Option<Instant>, span| {
+            start.is_some_and(|start| (start..start + span).contains(&cx.now))
+        };
+        if !is_within(self.since, VALID_FOR) {
             self.verdicts.clear();
-            self.since = Some(cx.now);
+            self.since = (!is_within(self.changed_at, PROPAGATION)).then_some(cx.now);
         }
 
         let unchecked: Vec<&Probe> =
