@@ -169,7 +169,7 @@ pub(super) fn board(state: &Rehearsal, view: &Subscription) -> Board {
     true_pictures::boards(state.cluster(), std::slice::from_ref(view)).remove(0).1
 }
 
-/// Returns whether the diagram has an existing object that the checks or the solution name or
+/// Returns whether the diagram has an existing object that the checks or the solution name, list or
 /// select, or a Pod of one. It compares words, so it doesn't depend on how the diagram was chosen.
 fn shows_object_of(step: &Step, state: &Rehearsal, view: &Subscription) -> bool {
     let goals: Vec<_> = step.checks.iter().map(|check| (&check.goal, &check.text)).collect();
@@ -186,9 +186,14 @@ fn shows_object_of(step: &Step, state: &Rehearsal, view: &Subscription) -> bool 
             !["", "default", "kubectl", "node"].contains(&name) && words.contains(&name)
         })
     };
+    let is_listed = |key: &str| {
+        let kind = key.split('/').next().unwrap_or_default();
+        step.solution.contains(&TimelineEvent::Run(format!("kubectl get {kind}s").into()))
+    };
 
     board(state, view).items().filter(|item| item.model != Model::Absent).any(|item| {
         is_named(&item.name)
+            || is_listed(&item.key)
             || (item.kind == Kind::Object && item.name.contains('.') && source.contains(&item.name))
             || item.tags.iter().any(|tag| source.contains(&format!("{}={}", tag.key, tag.value)))
     })
