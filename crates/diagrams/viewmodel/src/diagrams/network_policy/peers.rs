@@ -1,5 +1,5 @@
-//! The peers in the connectivity matrix: groups of Pods with the same labels, the cluster DNS, and
-//! external hosts.
+//! The peers in the connectivity matrix: groups of a workload's Pods with the same labels, the
+//! cluster DNS, and external hosts.
 
 use api::core::v1::{Node, Pod, Service};
 use api::object::Key;
@@ -101,11 +101,16 @@ pub fn all(world: &World, namespace: &str) -> (Vec<Peer>, bool) {
             unhealthy.insert(ip);
         }
 
-        // Pods without labels form a group only with others of their workload.
+        // A group is named after its workload, so it has no Pods of another one. Pods without an
+        // owner share a group if they have labels.
         let workload = workload(world, key);
+        let is_loose = workload.item_key.starts_with("pod/") && !labels.is_empty();
         let group = peers[first_group..].iter().position(|peer| {
-            let is_same = peer.namespace == key.namespace && peer.labels == labels;
-            is_same && (!labels.is_empty() || peer.item.key == workload.item_key)
+            let is_alike = peer.namespace == key.namespace && peer.labels == labels;
+            let named_after = protocol::object_of(&peer.item.key);
+            let has_same_owner =
+                named_after == workload.item_key || (is_loose && named_after.starts_with("pod/"));
+            is_alike && has_same_owner
         });
         match group {
             Some(group) => {

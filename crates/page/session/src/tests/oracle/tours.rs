@@ -394,3 +394,15 @@ fn a_recreated_deployment_does_not_count_the_pods_of_its_predecessor() {
         check(BARE, view, Some("deployment/default/web"), steps, "");
     }
 }
+
+#[test]
+fn a_pod_with_the_labels_of_a_deployment_has_its_own_row_in_the_matrix() {
+    let policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, \
+                  spec: {podSelector: {matchLabels: {app: web}}}}";
+    let steps = vec![
+        (Command::Apply(policy.into()), 1),
+        run(WEB, 10),
+        run("kubectl run stray --image=nginx:1.27 --labels=app=web", 10),
+    ];
+    check(BARE, View::NetworkPolicies, None, steps, "policies-denied");
+}
