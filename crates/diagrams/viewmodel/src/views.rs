@@ -9,6 +9,7 @@ use api::core::v1::{Event, Pod, Service};
 use api::object::Key;
 use api::wire::{Change, WatchEvent};
 use base::{BTreeSet, Instant};
+use network::proxied::Proxied;
 use network::{Outcome, Trace};
 use protocol::{Answer, Choice, Found, GridOptions, LogLine, Subscription, Tone, View, ViewFrame};
 
@@ -129,6 +130,24 @@ impl Views {
 
     /// Records a network request sent by a Pod.
     pub fn request(&mut self, now: Instant, from: &Key, trace: &Trace) {
+        let Some(proxied) = trace.split_at_proxies() else {
+            return self.direct_request(now, from, trace);
+        };
+        self.direct_request(now, from, &proxied.own);
+        self.forwarded_requests(now, &proxied);
+    }
+
+    /// Records each request that a Pod has forwarded as one of that Pod's own.
+    fn forwarded_requests(&mut self, now: Instant, proxied: &Proxied) {
+        for (proxy, trace) in &proxied.forwarded {
+            if let Some((namespace, name)) = proxy.pod.clone() {
+                self.direct_request(now, &Key::new(namespace, name), trace);
+            }
+        }
+    }
+
+    /// Records a Pod's request that no other Pod has forwarded.
+    fn direct_request(&mut self, now: Instant, from: &Key, trace: &Trace) {
         self.now = now;
         self.traffic.note_refusal(now, Some(from), trace);
         let service = self.service_asked(trace);
@@ -159,12 +178,18 @@ impl Views {
     /// Records a network request sent by an external client.
     pub fn external_request(&mut self, now: Instant, trace: &Trace) {
         self.now = now;
-        self.traffic.note_refusal(now, None, trace);
+        let proxied = trace.split_at_proxies();
+        let own = proxied.as_ref().map_or(trace, |proxied| &proxied.own);
+
+        self.traffic.note_refusal(now, None, own);
         if let Some(open) = find(&mut self.open, View::Service)
-            && is_sent_from_outside(&self.world, &open.about.key, trace)
+            && is_sent_from_outside(&self.world, &open.about.key, own)
         {
             let client = external::VISITORS.into();
-            open.canvas.pulse(request_pulse(&self.world, client, &open.about.key, trace));
+            open.canvas.pulse(request_pulse(&self.world, client, &open.about.key, own));
+        }
+        if let Some(proxied) = &proxied {
+            self.forwarded_requests(now, proxied);
         }
 
         let Some(pulse) = external::pulse(trace) else { return };

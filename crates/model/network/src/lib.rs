@@ -19,6 +19,7 @@ pub mod outside;
 pub mod packet;
 pub mod pool;
 pub mod ports;
+pub mod proxied;
 pub mod refusal;
 pub mod request;
 pub mod resolver;

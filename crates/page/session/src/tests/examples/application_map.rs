@@ -160,6 +160,58 @@ fn an_observed_call_is_kept_for_a_minute_and_may_close_a_cycle() {
     assert_eq!(calls(&page, |_| true), HEALTHY);
 }
 
+/// Adds the Service `front`, whose Pod forwards every request to `url`. Only the description of its
+/// image has that address.
+fn library_with_proxy(url: &str) -> Page {
+    let mut page = library();
+    let description = format!("{{front: {{listens: [80], routes: [{{path: /, proxy: {url}}}]}}}}");
+    let pod = apply(&format!(
+        "apiVersion: v1\nkind: Pod\nmetadata:\n  name: front\n  labels: {{app: front}}\n  \
+         annotations: {{orrery.dev/images: \"{description}\"}}\n\
+         spec: {{containers: [{{name: front, image: shop/front}}]}}"
+    ));
+    page.run(&pod).unwrap();
+    page.run("kubectl create service nodeport front --tcp=80 --node-port=30080").unwrap();
+    page.until(page.at + Duration::secs(20));
+    page
+}
+
+/// Runs a command, and checks the calls that the map has gained since the example started.
+#[track_caller]
+fn check_new_calls(page: &mut Page, line: &str, want: &str) {
+    page.run(line).unwrap();
+    page.until(page.at + Duration::secs(1));
+
+    let all = calls(page, |_| true);
+    let new = all.split(' ').filter(|call| !HEALTHY.split(' ').any(|known| known == *call));
+    assert_eq!(Vec::from_iter(new).join(" "), want);
+}
+
+#[test]
+fn a_forwarded_request_is_a_call_of_the_proxy() {
+    let from_pod = "kubectl exec deploy/catalog -- curl -s front";
+    let from_outside = "curl -s node-1:30080";
+    for (url, line, want) in [
+        ("http://loans", from_pod, "catalog>front front>loans"),
+        ("http://loans", from_outside, "front>loans"),
+        ("http://loans:81", from_outside, "front>loans=WrongPort"),
+        ("http://laons", from_outside, "front>laons=MissingService"),
+        ("http://laons", from_pod, "catalog>front=RequestFailed front>laons=MissingService"),
+    ] {
+        check_new_calls(&mut library_with_proxy(url), line, want);
+    }
+}
+
+#[test]
+fn a_policy_that_denies_a_proxy_doesnt_break_the_call_of_its_client() {
+    let mut page = library_with_proxy("http://loans");
+    let from_portal = "ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]";
+    page.run(&policy(&format!("{{podSelector: {{matchLabels: {{app: loans}}}}, {from_portal}}}")))
+        .unwrap();
+    let line = "kubectl exec deploy/catalog -- curl -s front; sleep 12";
+    check_new_calls(&mut page, line, "catalog>front front>loans=Denied");
+}
+
 #[test]
 fn a_service_that_selects_nothing_or_several_workloads_has_its_own_card() {
     let mut page = library();
