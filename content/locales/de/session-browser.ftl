@@ -19,5 +19,6 @@ browser-status-redirects = Zu viele Weiterleitungen
 
 browser-cause-dependency = Die Anfrage des Servers an { $address } ist fehlgeschlagen.
 browser-cause-certificate = Ein echter Browser würde das Zertifikat dieser Seite ablehnen: { $why }.
+browser-cause-own-pod = Dieser Pod hat die Anfrage an sich selbst gesendet, was eine NetworkPolicy nie blockiert. Wähle einen anderen Client, um die NetworkPolicy { $policy } zu testen.
 browser-cause-redirect-loop = Die Weiterleitungen führen zu einer früheren Adresse zurück: { $chain }
 browser-cause-redirects = Dieser Tab folgt höchstens { $count } Weiterleitungen: { $chain }

@@ -19,5 +19,6 @@ browser-status-redirects = Too many redirects
 
 browser-cause-dependency = The server's request to { $address } failed.
 browser-cause-certificate = A real browser would reject this site's certificate: { $why }.
+browser-cause-own-pod = This Pod sent the request to itself, which a NetworkPolicy never blocks. To test NetworkPolicy { $policy }, choose another client.
 browser-cause-redirect-loop = The redirects lead back to an earlier address: { $chain }
 browser-cause-redirects = This tab follows at most { $count } redirects: { $chain }

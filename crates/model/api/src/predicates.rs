@@ -22,8 +22,9 @@ use crate::core::v1::{
 };
 use crate::discovery::v1::Endpoint;
 use crate::meta::v1::{Condition, ObjectMeta, OwnerReference};
-use crate::networking::v1::ServiceCIDR;
+use crate::networking::v1::{NetworkPolicy, ServiceCIDR};
 use crate::policy::v1::PodDisruptionBudget;
+use crate::selector::Selector;
 
 #[cfg(test)]
 mod tests;
@@ -117,6 +118,16 @@ impl Service {
     #[inline]
     pub fn is_headless(&self) -> bool {
         self.spec.cluster_ip == "None"
+    }
+}
+
+impl NetworkPolicy {
+    /// Returns whether the policy restricts a Pod of its namespace in a direction, which is `Ingress`
+    /// or `Egress`. The policy must have its defaults.
+    pub fn isolates(&self, pod: &Pod, direction: &str) -> bool {
+        let selects = |selector: Selector| selector.matches(|key| pod.metadata.labels.text(key));
+        self.spec.policy_types.iter().any(|restricted| restricted == direction)
+            && Selector::of(&self.spec.pod_selector).is_ok_and(selects)
     }
 }
 

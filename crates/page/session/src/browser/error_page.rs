@@ -1,13 +1,19 @@
 //! Shows why a request from the Browser tab failed.
 
+use api::core::v1::Pod;
+use api::networking::v1::NetworkPolicy;
+use api::selector::Selector;
+use api::{Key as ObjectKey, Kind as _, Object};
+use cluster::Cluster;
 use diagnosis::Visit;
 use i18n::t;
-use network::{Outcome, Trace};
+use network::{HopKind, Outcome, Trace};
 use protocol::{Choice, EXTERNAL_CLIENT, WebPage};
-use viewmodel::key_of;
+use viewmodel::{Source as _, key_of};
 
 use super::client::Route;
 use super::url::Url;
+use crate::observe::source::ClusterSource;
 use crate::run::Run;
 
 /// Returns the HTTP status, or the connection error in a few words.
@@ -49,11 +55,7 @@ pub fn cause(run: &Run, route: &Route, trace: &Trace) -> (String, Option<Choice>
     let (chain, dependencies) = diagnosis::of_visit(cluster, &visit);
 
     let Some(explanation) = diagnosis::explain(cluster, &chain) else {
-        // The request has succeeded, but a real browser would reject a bad certificate.
-        let error = trace
-            .certificate()
-            .and_then(|(certificate, _)| certificate.fault(visit.host, cluster.now(), true));
-        return (error.map(|why| t!("browser-cause-certificate", why)).unwrap_or_default(), None);
+        return (warning(cluster, route, trace).unwrap_or_default(), None);
     };
     let calls = dependencies.iter().map(|address| t!("browser-cause-dependency", address));
     let text = calls.chain([explanation.sentences()]).collect::<Vec<_>>().join(" ");
@@ -65,4 +67,36 @@ pub fn cause(run: &Run, route: &Route, trace: &Trace) -> (String, Option<Choice>
         label: t!("browser-inspect", kind = object.kind.kind),
     });
     (text, link)
+}
+
+/// Says why a request that has succeeded here could fail for another client.
+fn warning(cluster: &Cluster, route: &Route, trace: &Trace) -> Option<String> {
+    if let Some((certificate, _)) = trace.certificate()
+        && let Some(why) = certificate.fault(&route.url.host, cluster.now(), true)
+    {
+        return Some(t!("browser-cause-certificate", why));
+    }
+
+    let policy = bypassed_policy(cluster, route, trace)?;
+    Some(t!("browser-cause-own-pod", policy = policy.name()))
+}
+
+/// Returns a NetworkPolicy that restricts who can reach the server, if the server was its own client.
+fn bypassed_policy(cluster: &Cluster, route: &Route, trace: &Trace) -> Option<Object> {
+    let (namespace, name) = trace.hops.iter().find_map(|hop| match &hop.what {
+        HopKind::Arrive { place, .. } => place.pod.clone(),
+        _ => None,
+    })?;
+    let key = ObjectKey::new(namespace, name);
+    if route.from != key_of(Pod::INFO, &key) {
+        return None;
+    }
+
+    let source = ClusterSource(cluster);
+    let object = source.object(Pod::INFO, &key)?;
+    let pod = object.get::<Pod>()?;
+    let policies = source.select(NetworkPolicy::INFO, &key.namespace, &Selector::default());
+    policies.into_iter().find(|object| {
+        object.get::<NetworkPolicy>().is_some_and(|policy| policy.isolates(pod, "Ingress"))
+    })
 }

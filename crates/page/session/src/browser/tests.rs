@@ -105,6 +105,28 @@ fn errors_name_their_cause() {
     check(policy, "web", &["timed out", "NetworkPolicy default/closed"]);
 }
 
+#[test]
+fn a_pod_that_answers_itself_names_the_policy_that_this_bypasses() {
+    let mut page = fast();
+    page.finish("kubectl delete deployment client; kubectl scale deployment web --replicas=1");
+    page.finish("kubectl wait --for=delete pod -l app=client; sleep 10");
+    assert_eq!(page.visit("web").cause, "");
+
+    for (spec, is_bypassed) in [
+        ("{podSelector: {}}", true),
+        ("{podSelector: {matchLabels: {app: other}}}", false),
+        ("{podSelector: {}, policyTypes: [Egress], egress: [{}]}", false),
+    ] {
+        page.finish(&format!(
+            "kubectl apply -f - <<EOF\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n\
+             metadata: {{name: closed}}\nspec: {spec}\nEOF"
+        ));
+        let shown = page.visit("web");
+        assert!(shown.ok, "{shown:?}");
+        assert_eq!(shown.cause.contains("To test NetworkPolicy closed"), is_bypassed, "{spec}");
+    }
+}
+
 /// Returns a cluster with the Service `moved`, whose nginx has these `location` blocks.
 fn redirecting(locations: &str) -> Page {
     let mut page = fast();

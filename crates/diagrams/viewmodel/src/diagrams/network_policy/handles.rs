@@ -49,10 +49,9 @@ pub fn selecting<'a>(
     direction: &'a str,
 ) -> impl Iterator<Item = (&'a Key, &'a NetworkPolicy)> {
     let pod = peer.pods.first().and_then(|(key, _)| world.get::<Pod>(key));
-    world.within::<NetworkPolicy>(&peer.namespace).filter(move |(_, policy)| {
-        policy.spec.policy_types.iter().any(|it| it == direction)
-            && pod.is_some_and(|pod| matches(&policy.spec.pod_selector, &pod.metadata.labels))
-    })
+    world
+        .within::<NetworkPolicy>(&peer.namespace)
+        .filter(move |(_, policy)| pod.is_some_and(|pod| policy.isolates(pod, direction)))
 }
 
 /// Returns whether a rule of the policy `key` selects a Pod as a source or a destination.
