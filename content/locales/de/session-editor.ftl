@@ -18,6 +18,7 @@ folder-rendered =
 advice-immutable = Das lässt sich in einem bestehenden { $kind } nicht ändern. Führe `{ $command }` aus und wende die Datei erneut an.
 file-unreadable = { $name } lässt sich nicht öffnen. { $reason }
 file-differs-from-object = { $path } weicht vom Objekt im Cluster ab. Dein Text bleibt erhalten. Wenn du ihn anwendest, kann das neuere Änderungen rückgängig machen.
+file-edit-rejected = Deine Änderung wurde nicht angewendet. kubectl hat die Datei wieder geöffnet. Der Grund steht in den Kommentaren am Anfang.
 file-conflict-command = Der Befehl hat die Terminal-Version von { $path } verwendet. Wähle im Editor eine Version.
 file-read-indirectly = Der Befehl liest { $path } über ein Skript oder eine Variable. Geteilte Links enthalten die Datei deshalb jetzt.
 file-assumed-executable = Browser melden keine Dateirechte. Orrery nimmt deshalb an, dass Skripte mit einer #!-Zeile ausführbar sind: { $paths }.

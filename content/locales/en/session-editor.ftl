@@ -18,6 +18,7 @@ folder-rendered =
 advice-immutable = This can't be changed in an existing { $kind }. Run `{ $command }`, and apply the file again.
 file-unreadable = Can't open { $name }. { $reason }
 file-differs-from-object = { $path } differs from the object in the cluster. Your text was kept, so applying it can undo newer changes.
+file-edit-rejected = Your change wasn't applied. kubectl reopened the file, with the reason in the comments at its top.
 file-conflict-command = The command used the terminal's version of { $path }. Choose a version in the editor.
 file-read-indirectly = The command reads { $path } through a script or a variable, so share links now contain that file.
 file-assumed-executable = Browsers don't report file modes, so Orrery assumes that scripts with a #! line are executable: { $paths }.

@@ -43,7 +43,7 @@ pub fn explain(rejection: &ApplyError, name: &str, files: &[ManifestFile]) -> an
     let mut lines = Vec::new();
     for report in &rejection.reports {
         let text = match report {
-            Report::Object(_) | Report::Note(_) => continue,
+            Report::Object(_) | Report::Note(_) | Report::EditReopened => continue,
             Report::Warning(text) => text,
             Report::Error(error) => match error.kind {
                 // The second line is a hint about CRDs, which misleads about a misspelled kind.

@@ -265,7 +265,7 @@ impl<'a> Cx<'a> {
     }
 
     /// Records what the command did. Reports hold text too, so they end at the limit on output.
-    fn report(&mut self, report: Report) {
+    pub(crate) fn report(&mut self, report: Report) {
         if !self.out.is_full() {
             self.out.reports.push(report);
         }

@@ -17,6 +17,8 @@ pub enum Report {
     Error(ErrorReport),
     /// A note about a gap in the simulator or a download, which doesn't mean that the command has failed.
     Note(ErrorReport),
+    /// `edit` couldn't save the user's text, and opens it again with the reasons at its top.
+    EditReopened,
 }
 
 impl Report {

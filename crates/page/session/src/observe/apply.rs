@@ -31,7 +31,7 @@ pub fn outcome(
             }
             Report::Warning(text) => lines.push(AppliedLine { text: single_line(text), key: None }),
             Report::Error(error) => errors.extend(split_by_field(error)),
-            Report::Note(_) => {}
+            Report::Note(_) | Report::EditReopened => {}
         }
     }
 

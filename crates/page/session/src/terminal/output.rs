@@ -70,6 +70,10 @@ impl TerminalContext<'_> {
         if id < SCENE_ID_MIN {
             self.out.extend(printed::paged(&output));
             self.run.mark_late_change();
+            // The editor covers the terminal, so nothing else shows that the change has failed.
+            if output.reports.contains(&Report::EditReopened) {
+                self.out.notice(t!("file-edit-rejected"));
+            }
         }
 
         let expects_refusals = self.expects_refusals(&output);

@@ -29,6 +29,7 @@ fn check(cluster: &mut Cluster, command: Command, expected: &str) {
         Report::Warning(_) => "warning".into(),
         Report::Error(_) => "error".into(),
         Report::Note(_) => "note".into(),
+        Report::EditReopened => "reopened".into(),
     };
     let actual: Vec<String> = reports(cluster, command).iter().map(describe).collect();
     assert_eq!(actual.join(", "), expected);

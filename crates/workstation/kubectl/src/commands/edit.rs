@@ -11,6 +11,7 @@ use crate::failure::{Failure, Result, fail};
 use crate::flags::{Args, Flag, text};
 use crate::json_ext::JsonExt;
 use crate::load::Loaded;
+use crate::report::Report;
 use crate::text::output;
 use crate::{custom, resource};
 
@@ -115,6 +116,7 @@ impl Follow for Edit {
             if !reasons.is_empty() {
                 self.offered = edited;
                 self.open(cx, &reasons)?;
+                cx.report(Report::EditReopened);
                 return Ok(Pause::Events);
             }
         }
