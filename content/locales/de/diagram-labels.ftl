@@ -101,6 +101,7 @@ shared-label-more = und { $count } weitere
 
 stage-card-output = Ausgabe
 stage-card-manifest = Manifest
+stage-card-more-columns = (weitere Spalten)
 
 still-diagram = Diagramm: { $title }.
 still-failed-requests = { $failed } von { $total } fehlgeschlagen

@@ -94,6 +94,7 @@ shared-label-more = and { $count } more
 
 stage-card-output = Output
 stage-card-manifest = Manifest
+stage-card-more-columns = (more columns)
 
 still-diagram = Diagram: { $title }.
 still-failed-requests = { $failed } of { $total } failed

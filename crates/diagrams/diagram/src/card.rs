@@ -143,7 +143,12 @@ impl Card {
             CardLine::Text { change, ref text } => {
                 let named = self.colored_words.iter().find(|(words, _)| text.contains(words));
                 let color = named.map(|(_, color)| *color);
-                CardRow { text: format!("{}{text}", sign(change)), change, color, is_gap: false }
+                CardRow {
+                    text: format!("{}{text}", sign(change)),
+                    change,
+                    color,
+                    ..CardRow::default()
+                }
             }
             CardLine::Gap { indent } => CardRow::gap(sign(None).chars().count() + indent),
         };

@@ -56,12 +56,19 @@ pub struct CardRow {
     pub color: Option<usize>,
     /// Whether it marks lines that are left out.
     pub is_gap: bool,
+    /// Whether it's a remark of the card, and not a part of the text.
+    pub is_note: bool,
 }
 
 impl CardRow {
     /// Creates the mark for lines that are left out.
     pub(crate) fn gap(indent: usize) -> CardRow {
         CardRow { text: format!("{:indent$}···", ""), is_gap: true, ..CardRow::default() }
+    }
+
+    /// Creates a remark about the rows that follow.
+    pub(super) fn note(text: &str) -> CardRow {
+        CardRow { text: text.into(), is_note: true, ..CardRow::default() }
     }
 
     /// Returns the height, as a multiple of the font size.
@@ -75,6 +82,7 @@ impl CardRow {
             Some(LineChange::Added) => "card-row is-added",
             Some(LineChange::Removed) => "card-row is-removed",
             None if self.is_gap => "card-row is-gap",
+            None if self.is_note => "card-row is-note",
             None => "card-row",
         };
         match self.color {
@@ -84,7 +92,7 @@ impl CardRow {
     }
 
     pub(super) fn with_text(&self, text: String) -> CardRow {
-        CardRow { text, change: self.change, color: self.color, is_gap: self.is_gap }
+        CardRow { text, ..*self }
     }
 }
 

@@ -1,5 +1,7 @@
 //! Makes kubectl's tables narrower without separating a value from its column's name.
 
+use i18n::t;
+
 use super::CardRow;
 
 pub(super) const COLUMN_GAP: &str = "  ";
@@ -12,7 +14,8 @@ pub(super) fn is_header(line: &str) -> bool {
 }
 
 /// Narrows the gaps of each table, and continues it below itself with the columns that are beyond
-/// `width` characters. Other rows stay as they are.
+/// `width` characters. A note precedes each continuation, since kubectl never prints one. Other rows
+/// stay as they are.
 pub(super) fn fold(rows: &[CardRow], width: usize) -> Vec<CardRow> {
     let mut folded = Vec::new();
     for paragraph in rows.chunk_by(|a, b| a.text.is_empty() == b.text.is_empty()) {
@@ -47,7 +50,7 @@ fn fold_table(rows: &[CardRow], width: usize) -> Vec<CardRow> {
     let mut folded = Vec::new();
     for part in parts {
         if !folded.is_empty() {
-            folded.push(CardRow { is_gap: true, ..CardRow::default() });
+            folded.push(CardRow::note(t!("stage-card-more-columns")));
         }
         folded
             .extend(rows.iter().zip(part).map(|(row, text)| row.with_text(text.trim_end().into())));

@@ -68,7 +68,11 @@ fn a_wide_table_is_folded_instead_of_shrunk() {
 #[test]
 fn a_folded_table_keeps_each_value_below_its_name() {
     let table = format!("{:<48}LAST SEEN   AGE\n{:<48}5s          1m", "NAME", "n".repeat(45));
-    check(&table, &[], &format!("NAME|{}||LAST SEEN  AGE|5s         1m", "n".repeat(45)));
+    check(
+        &table,
+        &[],
+        &format!("NAME|{}|(more columns)|LAST SEEN  AGE|5s         1m", "n".repeat(45)),
+    );
 }
 
 #[test]
