@@ -159,7 +159,7 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     // The other one has three pods still, or five already.
     const rows = page.locator(".differs tr");
     await rows.filter({ hasText: "Deployment web spec.replicas" }).filter({ hasText: /1\s*[35]$/ }).waitFor();
-    if (width >= 768) await page.locator(".twin .diff-ring.diff-removed").first().waitFor();
+    if (width >= 768) await page.locator(".twin .diff-ring.diff-added").first().waitFor();
     if (width >= 768) {
       const [list, row] = [await page.locator(".differs").boundingBox(), await rows.first().boundingBox()];
       assert.ok(list.height >= 8 * row.height, `${list.height} px for rows of ${row.height} px`);

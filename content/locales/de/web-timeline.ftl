@@ -52,8 +52,8 @@ web-compare-since = Seit { $time }
 web-compare-failed = Fehlgeschlagene Anfragen
 web-compare-total = von { $total }
 web-compare-first = Erster Unterschied:
-web-compare-added = Nur links
-web-compare-removed = Nur rechts
+web-compare-added = Nur rechts
+web-compare-removed = Nur links
 web-compare-changed = Geändert
 web-compare-same = Zu diesem Zeitpunkt unterscheiden sich die Zweige nicht.
 

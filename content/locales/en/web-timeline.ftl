@@ -52,8 +52,8 @@ web-compare-since = Since { $time }
 web-compare-failed = Failed requests
 web-compare-total = of { $total }
 web-compare-first = First difference:
-web-compare-added = Only on the left
-web-compare-removed = Only on the right
+web-compare-added = Only on the right
+web-compare-removed = Only on the left
 web-compare-changed = Changed
 web-compare-same = The branches don't differ at this time.
 

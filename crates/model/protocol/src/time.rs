@@ -261,12 +261,12 @@ pub struct Compared {
     pub requests: [Requests; 2],
 }
 
-/// How an object on the displayed branch differs from the comparison branch.
+/// How an object on the comparison branch differs from the displayed branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Difference {
-    /// Only the displayed branch has the object.
-    Added,
     /// Only the comparison branch has the object.
+    Added,
+    /// Only the displayed branch has the object.
     Removed,
     /// Both have the object, with different fields.
     Changed,

@@ -18,8 +18,8 @@ fn side(page: &Page, index: usize) -> SideContent {
     let controls = html! {
         if !is_own {
             <div class="diff-legend">
-                <span><i class="diff-added">{ "+" }</i>{ t!("web-compare-added") }</span>
                 <span><i class="diff-removed">{ "−" }</i>{ t!("web-compare-removed") }</span>
+                <span><i class="diff-added">{ "+" }</i>{ t!("web-compare-added") }</span>
                 <span><i class="diff-changed">{ "~" }</i>{ t!("web-compare-changed") }</span>
             </div>
         }

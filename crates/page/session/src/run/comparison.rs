@@ -141,12 +141,12 @@ fn row(kind: &'static KindInfo, key: &ObjectKey, field: String, sides: [String; 
     Differs { about: key_of(kind, key), title: format!("{} {}", kind.kind, key.name), field, sides }
 }
 
-/// Returns how the diagram marks each object that differs.
+/// Returns how the diagram marks each object that differs. As in any diff, the marks read from left
+/// to right, and the displayed branch is on the left.
 fn marks(differences: &history::Comparison) -> Vec<(Key, Difference)> {
     let history::Comparison { only_one, only_other, differ, .. } = differences;
-    let added = only_one.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Added));
-    let removed =
-        only_other.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Removed));
+    let added = only_other.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Added));
+    let removed = only_one.first.iter().map(|(kind, key)| (key_of(kind, key), Difference::Removed));
 
     let changed = differ.first.iter().filter(|object| object.fields.iter().any(is_listed));
     let changed = changed.map(|object| (key_of(object.kind, &object.key), Difference::Changed));
