@@ -6,8 +6,8 @@ use std::rc::Rc;
 use diagram::Board;
 use i18n::t;
 use protocol::{
-    FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage, ResourceTable, Start,
-    Subject, Subscription, View,
+    Difference, FollowState, Frame, GridOptions, Item, Key, Listing, ResilienceMessage,
+    ResourceTable, Start, Subject, Subscription, View,
 };
 
 use super::conceal::{ShownBoard, ShownTraffic};
@@ -462,12 +462,17 @@ impl Page {
     }
 
     /// Copies the differences from the compared branch to every diagram, including that branch's.
+    ///
+    /// Each side gets only the marks of its own objects, or its placeholder for a missing Service
+    /// would get the mark of the other side's Service.
     pub(super) fn mark_differences(&mut self) {
         let marks = self.run.time.compared().map_or(&[][..], |compared| &compared.marks);
         let area = &mut self.run.diagram_area;
-        for board in area.boards.values_mut().chain([&mut area.compared_board]) {
-            if **board.differences != *marks {
-                Rc::make_mut(board).differences = Rc::new(marks.to_vec());
+        let displayed = area.boards.values_mut().map(|board| (board, Difference::Added));
+        for (board, absent) in displayed.chain([(&mut area.compared_board, Difference::Removed)]) {
+            let own = marks.iter().filter(|(_, difference)| *difference != absent);
+            if !own.clone().eq(board.differences.iter()) {
+                Rc::make_mut(board).differences = Rc::new(own.cloned().collect());
             }
         }
     }

@@ -299,7 +299,32 @@ impl Page {
 
 #[cfg(test)]
 mod tests {
+    use protocol::{Difference, View};
+
     use super::*;
+
+    #[test]
+    fn each_side_of_a_comparison_marks_only_the_objects_that_it_has() {
+        let added = ("service/default/new".to_owned(), Difference::Added);
+        let removed = ("service/default/old".to_owned(), Difference::Removed);
+        let changed = ("service/default/web".to_owned(), Difference::Changed);
+        let mut page = Page::default();
+        page.run.diagram_area.boards.entry(View::Application).or_default();
+
+        page.show_beside(Beside::Branch(Rc::new(Compared {
+            branch: 1,
+            parted: 0,
+            first: None,
+            differs: Vec::new(),
+            marks: vec![added.clone(), removed.clone(), changed.clone()],
+            count: 3,
+            requests: Default::default(),
+        })));
+
+        let area = &page.run.diagram_area;
+        assert_eq!(*area.boards[&View::Application].differences, [removed, changed.clone()]);
+        assert_eq!(*area.compared_board.differences, [added, changed]);
+    }
 
     /// Lists branches that all fork from the first one at time 10.
     fn list(page: &mut Page, ids: std::ops::RangeInclusive<u32>) {
