@@ -610,7 +610,7 @@ fn a_rejected_kubectl_edit_reopens_at_its_errors() {
     page.until("it opens again", |page| page.files.cursor.is_some_and(|cursor| cursor != first));
     assert_eq!(page.files.cursor.unwrap().line, 1);
     assert!(page.front().text.contains("syntax error"), "{}", page.front().text);
-    page.until("a notice says so", |page| page.notice.starts_with("Your change wasn't applied."));
+    page.until("a notice says so", |page| page.notice.starts_with("Your change was rejected."));
 }
 
 /// Applies a file with one mistake, and checks the line to which an Edit of `key` moves the cursor.
