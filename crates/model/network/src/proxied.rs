@@ -45,19 +45,29 @@ impl Trace {
 
     /// Returns the last proxy's request, with the outcome that its error page hides from the client.
     fn last_request(&self, hops: &[Hop]) -> Trace {
-        let place = hops.iter().rev().find_map(|hop| match &hop.what {
-            HopKind::Arrive { place, listening, .. } => Some((place, *listening)),
-            _ => None,
-        });
+        let mut place = None;
+        let mut has_ingress_controller = false;
+        for hop in hops {
+            if let HopKind::Arrive { place: reached, routing, .. } = &hop.what {
+                place = Some(reached);
+                has_ingress_controller |= routing.is_some();
+            }
+        }
+
         let outcome = match (self.refusal.as_deref(), place) {
+            // The error page is the controller's, so the proxy has seen it too.
+            _ if has_ingress_controller => self.outcome.clone(),
             (Some(Refusal::Upstream(outcome)), _) => outcome.clone(),
             (Some(Refusal::Lookup(lookup)), None) => lookup.outcome(),
-            (_, Some((place, false))) => Outcome::Refused(place.at),
+            (Some(Refusal::ClosedPort { .. } | Refusal::LoopbackOnly { .. }), Some(place)) => {
+                Outcome::Refused(place.at)
+            }
             _ => self.outcome.clone(),
         };
 
         Trace {
-            place: place.map(|(place, _)| place.clone()),
+            place: place.cloned(),
+            transfer: self.transfer.clone(),
             refusal: self.refusal.clone(),
             ..self.part(hops, outcome)
         }

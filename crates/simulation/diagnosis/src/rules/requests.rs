@@ -136,10 +136,14 @@ fn failed_upstream(trace: &Trace) -> Option<(&Place, &Str, &Trace)> {
     })
 }
 
-/// Returns the Pod that made the innermost of the calls that failed on behalf of a request.
+/// Returns the Pod that sent the innermost of the requests that failed on behalf of a request: a server
+/// that calls a dependency, or a proxy.
 pub fn failed_caller(cluster: &Cluster, trace: &Trace) -> Option<Object> {
-    let calls = std::iter::successors(failed_upstream(trace), |(.., it)| failed_upstream(it));
-    pod_at(cluster, calls.last()?.0)
+    if let Some((proxy, _)) = request_of_proxy(cluster, trace) {
+        return Some(proxy);
+    }
+    let (server, _, upstream) = failed_upstream(trace)?;
+    failed_caller(cluster, upstream).or_else(|| pod_at(cluster, server))
 }
 
 /// Returns the Pod at the end of a connection.
@@ -174,32 +178,11 @@ pub fn read_trace(
 /// Returns a proxy and its own failed request, which the client saw only as a 502 or 504.
 fn request_of_proxy(cluster: &Cluster, trace: &Trace) -> Option<(Object, Trace)> {
     trace.http()?;
-    let outcome = match trace.refusal.as_deref()? {
-        Refusal::Upstream(outcome) => outcome.clone(),
-        Refusal::Lookup(lookup) => lookup.outcome(),
-        Refusal::ClosedPort { .. } | Refusal::LoopbackOnly { .. } => {
-            Outcome::Refused(trace.place.as_ref()?.at)
-        }
-        _ => return None,
-    };
-    let mut upstream = Trace { outcome, ..trace.clone() };
-
-    let mut servers =
-        trace.hops.iter().enumerate().rev().filter_map(|(index, hop)| match &hop.what {
-            HopKind::Arrive { place, listening: true, routing, .. } => {
-                Some((index, place, routing))
-            }
-            _ => None,
-        });
-    let (index, proxy, routing) = servers.nth(usize::from(upstream.connected()))?;
-
-    // The ingress controller gets its addresses from Services, and not from its Pod's settings.
-    if routing.is_some() {
+    let (proxy, upstream) = trace.split_at_proxies()?.forwarded.pop()?;
+    if upstream.http().is_some() {
         return None;
     }
-    upstream.hops.drain(..=index);
-    upstream.place.take_if(|place| *place == *proxy);
-    Some((pod_at(cluster, proxy)?, upstream))
+    Some((pod_at(cluster, &proxy)?, upstream))
 }
 
 fn read_hops(

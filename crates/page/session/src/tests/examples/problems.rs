@@ -325,6 +325,23 @@ fn requests_that_fail_behind_a_server_are_that_servers_problem() {
 }
 
 #[test]
+fn requests_that_fail_behind_a_proxy_are_that_proxys_problem() {
+    let description = "{app: {listens: [80], routes: [{path: /, proxy: 'http://127.0.0.1:5679'}]}}";
+    let mut page = open(&format!(
+        "{{apiVersion: v1, kind: Pod, metadata: {{name: app, labels: {{app: app}}, \
+         annotations: {{orrery.dev/images: \"{description}\"}}}}, \
+         spec: {{containers: [{{name: app, image: shop/app}}]}}}}"
+    ));
+    page.until(Duration::secs(20));
+    page.run("kubectl expose pod app --port=80").unwrap();
+
+    let script = "while true; do wget -qO- http://app; sleep 2; done";
+    page.run(&format!("kubectl run visitor --image=busybox -- sh -c '{script}'")).unwrap();
+    page.until(page.at + Duration::secs(45));
+    expect(&mut page, "Requests keep failing | Pod app | …5679… | …visitor…");
+}
+
+#[test]
 fn a_service_whose_stateful_set_is_scaled_to_zero() {
     let set = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 0, \
         selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, \
