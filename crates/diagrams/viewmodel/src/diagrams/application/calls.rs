@@ -192,7 +192,9 @@ impl Graph<'_> {
                     references.get(from).and_then(|it| it.setting_for(&target.key, namespace));
             }
 
-            let has_just_failed = seen.failed && self.cx.now.since(seen.last) < FAILURE_SHOWN_FOR;
+            // A client that retries may still be waiting for its next request to time out.
+            let shown_for = FAILURE_SHOWN_FOR + seen.latency.min(seen.pause);
+            let has_just_failed = seen.failed && self.cx.now.since(seen.last) < shown_for;
             if has_just_failed && edge.status == CallStatus::Ok {
                 edge.status = CallStatus::RequestFailed;
             }

@@ -39,6 +39,8 @@ pub struct Observation {
     pub port: Option<u16>,
     /// Whether the latest request failed.
     pub failed: bool,
+    /// How long the latest request took.
+    pub latency: Duration,
 }
 
 impl ObservedCalls {
@@ -76,6 +78,7 @@ impl ObservedCalls {
             pause: earlier.map_or(Duration::ZERO, |seen| seen.pause.max(now.since(seen.last))),
             port: port(trace),
             failed: !trace.succeeded(),
+            latency: trace.latency,
         };
         self.calls.insert(call, (seen, from.clone()));
     }

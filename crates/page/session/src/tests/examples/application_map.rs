@@ -203,6 +203,18 @@ fn a_forwarded_request_is_a_call_of_the_proxy() {
 }
 
 #[test]
+fn a_call_stays_marked_while_its_client_waits_for_the_next_timeout() {
+    let mut page = library_with_proxy("http://loans:81");
+    let script = "while true; do wget -qO- http://front; sleep 2; done";
+    page.run(&format!("kubectl run visitor --image=busybox -- sh -c '{script}'")).unwrap();
+    page.until(page.at + Duration::secs(30));
+
+    for _ in 0..15 {
+        check_new_calls(&mut page, "true", "front>loans=WrongPort visitor>front=RequestFailed");
+    }
+}
+
+#[test]
 fn a_policy_that_denies_a_proxy_doesnt_break_the_call_of_its_client() {
     let mut page = library_with_proxy("http://loans");
     let from_portal = "ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]";
