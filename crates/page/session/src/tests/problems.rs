@@ -57,7 +57,7 @@ fn assert_lists(text: &str, list: &ProblemList) {
 
 #[test]
 fn a_healthy_cluster_has_nothing_failing() {
-    assert_eq!(output(&mut running(), "echo a; problems; echo b"), "a\nNothing is failing.\nb\n");
+    assert_eq!(output(&mut running(), "echo a; problems; echo b"), "a\nNo problems found.\nb\n");
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn a_workload_that_is_still_starting_is_named() {
     let text =
         output(&mut running(), "kubectl create deployment new --image=redis; sleep 0.2; problems");
     assert!(text.contains("their desired state:\n  - Deployment new"), "{text}");
-    assert!(!text.contains("Nothing is failing"), "{text}");
+    assert!(!text.contains("No problems found"), "{text}");
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_call_that_failed_once_is_named_until_it_works_but_is_no_problem() {
     assert!(page.problems.total == 0 && !page.problems.is_all_clear(), "{:?}", page.problems);
 
     page.finish("kubectl delete networkpolicy deny-all -n shop; sleep 5");
-    assert_eq!(output(&mut page, "problems"), "Nothing is failing.\n");
+    assert_eq!(output(&mut page, "problems"), "No problems found.\n");
 }
 
 #[test]
