@@ -9,8 +9,8 @@ use cluster::{Cluster, ComponentKind, EvidenceRecord};
 use i18n::t;
 use network::trace::NoAddress;
 use network::{
-    FailedLookup, Hop, HopKind, Nameserver, Origin, Outcome, Place, Protocol, Refusal, SocketAddr,
-    Trace, Transfer, Verdict,
+    FailedLookup, Hop, HopKind, Nameserver, Origin, Outcome, Place, Protocol, SocketAddr, Trace,
+    Transfer, Verdict,
 };
 
 use super::containers::{ContainerRef, IMAGES};
