@@ -120,11 +120,8 @@ impl Traffic {
     }
 
     fn note_connection(&mut self, now: Instant, from: &Key, trace: &Trace) {
-        let first = trace.hops.iter().find_map(|hop| match &hop.what {
-            HopKind::Arrive { place, .. } => place.pod.clone(),
-            _ => None,
-        });
-        let Some(to) = first.map(|(namespace, name)| Key::new(namespace, name)) else { return };
+        let Some((namespace, name)) = trace.first_pod().cloned() else { return };
+        let to = Key::new(namespace, name);
         let before = self.connections.insert(from.clone(), (to.clone(), now));
         self.has_new_connection |= before.is_none_or(|(old, _)| old != to);
     }

@@ -18,19 +18,39 @@ impl Trace {
     /// The ingress controller doesn't count as such a server: its client calls an Ingress, which
     /// names the backend itself.
     pub fn split_at_proxies(&self) -> Option<Proxied> {
-        let (proxy, own, mut rest) = split_at_proxy(&self.hops)?;
-        let own = self.request_to_proxy(proxy, own);
-
-        let mut forwarded = Vec::new();
-        let mut sender = proxy;
-        while let Some((proxy, hops, later)) = split_at_proxy(rest) {
-            forwarded.push((sender.clone(), self.request_to_proxy(proxy, hops)));
-            sender = proxy;
-            rest = later;
+        let mut requests = Vec::new();
+        let mut start = 0;
+        let mut end = 0;
+        let mut connections = self.connections().peekable();
+        while let Some(hops) = connections.next() {
+            end += hops.len();
+            if let Some(HopKind::Arrive { place, routing: None, .. }) =
+                hops.last().map(|it| &it.what)
+                && connections.peek().is_some()
+            {
+                requests.push((place, self.request_to_proxy(place, &self.hops[start..end])));
+                start = end;
+            }
         }
-        forwarded.push((sender.clone(), self.last_request(rest)));
+
+        let mut requests = requests.into_iter();
+        let (mut sender, own) = requests.next()?;
+        let mut forwarded = Vec::new();
+        for (proxy, request) in requests {
+            forwarded.push((sender.clone(), request));
+            sender = proxy;
+        }
+        forwarded.push((sender.clone(), self.last_request(&self.hops[start..])));
 
         Some(Proxied { own: Trace { reused: self.reused, ..own }, forwarded })
+    }
+
+    /// Iterates over the hops of each connection: the client's, and one for each proxy. A connection
+    /// ends with its arrival. The last server's calls to its dependencies are left out.
+    pub fn connections(&self) -> impl Iterator<Item = &[Hop]> {
+        let is_call = |hop: &Hop| matches!(hop.what, HopKind::Upstream { .. });
+        let own = &self.hops[..self.hops.iter().position(is_call).unwrap_or(self.hops.len())];
+        own.split_inclusive(|hop| matches!(hop.what, HopKind::Arrive { .. }))
     }
 
     /// Returns the part of the request that reached `proxy`.
@@ -76,18 +96,4 @@ impl Trace {
     fn part(&self, hops: &[Hop], outcome: Outcome) -> Trace {
         Trace { hops: hops.to_vec(), latency: self.latency, ..Trace::local(outcome) }
     }
-}
-
-/// Returns the first proxy, the hops up to the arrival there, and those that follow.
-fn split_at_proxy(hops: &[Hop]) -> Option<(&Place, &[Hop], &[Hop])> {
-    hops.array_windows().enumerate().find_map(|(index, [hop, next])| {
-        let HopKind::Arrive { place, routing: None, .. } = &hop.what else { return None };
-        // A server that calls a dependency writes its own response.
-        if matches!(next.what, HopKind::Upstream { .. }) {
-            return None;
-        }
-
-        let (before, after) = hops.split_at(index + 1);
-        Some((place, before, after))
-    })
 }

@@ -275,6 +275,14 @@ impl Trace {
         })
     }
 
+    /// Returns the namespace and name of the first Pod that the request reached, which may be a proxy.
+    pub fn first_pod(&self) -> Option<&(Str, Str)> {
+        self.hops.iter().find_map(|hop| match &hop.what {
+            HopKind::Arrive { place, .. } => place.pod.as_ref(),
+            _ => None,
+        })
+    }
+
     /// Returns the DNS response to each of the call's questions.
     pub fn answers(&self) -> &[dns::Answer] {
         let found = self.hops.iter().find_map(|hop| match &hop.what {

@@ -7,7 +7,7 @@ use api::{Key as ObjectKey, Kind as _, Object};
 use cluster::Cluster;
 use diagnosis::Visit;
 use i18n::t;
-use network::{HopKind, Outcome, Trace};
+use network::{Outcome, Trace};
 use protocol::{Choice, EXTERNAL_CLIENT, WebPage};
 use viewmodel::{Source as _, key_of};
 
@@ -83,10 +83,7 @@ fn warning(cluster: &Cluster, route: &Route, trace: &Trace) -> Option<String> {
 
 /// Returns a NetworkPolicy that restricts who can reach the server, if the server was its own client.
 fn bypassed_policy(cluster: &Cluster, route: &Route, trace: &Trace) -> Option<Object> {
-    let (namespace, name) = trace.hops.iter().find_map(|hop| match &hop.what {
-        HopKind::Arrive { place, .. } => place.pod.clone(),
-        _ => None,
-    })?;
+    let (namespace, name) = trace.first_pod()?.clone();
     let key = ObjectKey::new(namespace, name);
     if route.from != key_of(Pod::INFO, &key) {
         return None;

@@ -177,7 +177,10 @@ pub fn read_trace(
 
 /// Returns a proxy and its own failed request, which the client saw only as a 502 or 504.
 fn request_of_proxy(cluster: &Cluster, trace: &Trace) -> Option<(Object, Trace)> {
-    trace.http()?;
+    if trace.http().is_none() || trace.refusal.is_none() {
+        return None;
+    }
+
     let (proxy, upstream) = trace.split_at_proxies()?.forwarded.pop()?;
     if upstream.http().is_some() {
         return None;

@@ -28,11 +28,8 @@ pub struct Dependency<'a> {
 
 /// Returns the connections of a trace, without the calls to dependencies. `client` sent the request.
 pub fn legs<'a>(trace: &'a Trace, mut client: Option<&'a Place>) -> Vec<Leg<'a>> {
-    let is_call = |hop: &Hop| matches!(hop.what, HopKind::Upstream { .. });
-    let own = &trace.hops[..trace.hops.iter().position(is_call).unwrap_or(trace.hops.len())];
-
     let mut legs = Vec::new();
-    for hops in own.split_inclusive(|hop| matches!(hop.what, HopKind::Arrive { .. })) {
+    for hops in trace.connections() {
         let leg = match hops.iter().position(|hop| matches!(hop.what, HopKind::Resolve { .. })) {
             Some(at) => {
                 let resolve = Some(&hops[at].what);
