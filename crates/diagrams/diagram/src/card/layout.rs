@@ -56,7 +56,7 @@ pub struct CardRow {
     pub color: Option<usize>,
     /// Whether it marks lines that are left out.
     pub is_gap: bool,
-    /// Whether it's a remark of the card, and not a part of the text.
+    /// Whether Orrery added this row, so that it isn't part of the quoted text.
     pub is_note: bool,
 }
 

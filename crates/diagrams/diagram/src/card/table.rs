@@ -14,8 +14,8 @@ pub(super) fn is_header(line: &str) -> bool {
 }
 
 /// Narrows the gaps of each table, and continues it below itself with the columns that are beyond
-/// `width` characters. A note precedes each continuation, since kubectl never prints one. Other rows
-/// stay as they are.
+/// `width` characters. Each continuation gets a label, because kubectl itself prints the table in one
+/// piece. Other rows stay as they are.
 pub(super) fn fold(rows: &[CardRow], width: usize) -> Vec<CardRow> {
     let mut folded = Vec::new();
     for paragraph in rows.chunk_by(|a, b| a.text.is_empty() == b.text.is_empty()) {
