@@ -146,6 +146,7 @@ test("kubectl edit keeps the text of a rejected change, and applies the correcte
   const { page } = opened;
   await type(page, "kubectl edit deployment web");
   await edit(page, "Please edit", ":%s/^  replicas: 3/  replicas: -4/\n:wq\n");
+  await page.locator(".cm-content.cm-lineWrapping", { hasText: "must be greater than or equal to 0" }).waitFor();
   await edit(page, "must be greater than or equal to 0", ":%s/replicas: -4/replicas: 4/\n:wq\n");
   await printed(page, "deployment.apps/web edited");
   await run(page, "kubectl get deployment web -o jsonpath='replicas={.spec.replicas}'");

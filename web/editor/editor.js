@@ -19,10 +19,11 @@ import { showApplied } from "./mistakes.js";
 import { asking, offsetOf } from "./model.js";
 import { Programs } from "./programs.js";
 import { replaceLines } from "./replace-lines.js";
-import { SceneLink, sceneMarks, wrapsSentences } from "./scene.js";
+import { SceneLink, sceneMarks } from "./scene.js";
 import { isSystemFile } from "./system-files.js";
 import { explainTab, releaseTab } from "./tab-focus.js";
 import { Tree } from "./tree.js";
+import { wrapsSentences } from "./wrapping.js";
 // @ts-expect-error The bundler imports style sheets as text.
 import style from "./editor.css";
 // @ts-expect-error The bundler imports style sheets as text.

@@ -46,12 +46,6 @@ export const sceneMarks = [
   }),
 ];
 
-/**
- * Wraps the lines of a scene file, whose sentences are wider than the editor.
- * @param {import("./editor.js").Editor} editor
- */
-export const wrapsSentences = (editor) => EditorView.contentAttributes.of(() => (editor.file.is_scene ? { class: "cm-lineWrapping" } : null));
-
 export class SceneLink {
   /** The file and the line that the page knows the cursor to be in. */
   reportedCursor = "";
