@@ -12,6 +12,7 @@ config-view-stale = Alt bis zum Container-Neustart
 config-view-updated = Ohne Neustart aktualisiert
 config-view-updating = Wartet auf den nächsten Abgleich
 config-view-current = Aktuell
+config-view-stale-server = Aktualisiert, nicht neu geladen
 config-view-stale-pod = Alt, bis der Pod ersetzt wird
 config-view-no-object = { $kind } nicht gefunden
 config-view-not-running = Kein Wert bis zum Start

@@ -12,6 +12,7 @@ config-view-stale = Old until the container restarts
 config-view-updated = Updated without a restart
 config-view-updating = Waiting for the next sync
 config-view-current = Up to date
+config-view-stale-server = Updated, but not reloaded
 config-view-stale-pod = Old until the Pod is replaced
 config-view-no-object = { $kind } not found
 config-view-not-running = No value until it runs

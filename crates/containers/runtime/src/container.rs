@@ -680,6 +680,11 @@ impl Container {
         }
     }
 
+    /// Returns the text that a configuration file had when the container's server last read it.
+    pub fn loaded_file(&self, path: &str) -> Option<&Str> {
+        self.any_server()?.loaded_files.get(path)
+    }
+
     /// Returns the container's server mutably, for fault injection.
     pub fn server_mut(&mut self) -> Option<&mut Server> {
         match &mut self.process {

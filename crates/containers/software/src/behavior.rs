@@ -193,6 +193,7 @@ impl Behavior {
             }
         }
         config::read(&mut server, &self.settings, line)?;
+        server.loaded_files = line.process_env.take_loaded_files();
         server.select_root_steps(line);
         server.refuses_loopback |= line.process_env.inputs.excludes_loopback();
         Ok(server)

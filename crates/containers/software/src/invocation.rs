@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use api::evidence::{Detail, FileError};
 use base::path::base_name;
-use base::{Duration, Str};
+use base::{BTreeMap, Duration, Str};
 use images::fill::{Known, fill};
 use images::tags::{semver, version};
 use images::{Condition, Listener};
@@ -192,6 +192,7 @@ pub struct ProcessEnv<'a> {
     pub compat: compat::Compat,
     /// Whether the real program is known to run as root.
     pub is_root: bool,
+    loaded_files: RefCell<BTreeMap<Str, Str>>,
     assumed: RefCell<Vec<Assumption>>,
     cause: Cell<Option<Detail>>,
     has_skipped_program: Cell<bool>,
@@ -209,6 +210,7 @@ impl<'a> ProcessEnv<'a> {
             has_keyboard: false,
             compat: compat::Compat::CURRENT,
             is_root: false,
+            loaded_files: RefCell::default(),
             assumed: RefCell::default(),
             cause: Cell::new(None),
             has_skipped_program: Cell::new(false),
@@ -225,7 +227,21 @@ impl<'a> ProcessEnv<'a> {
     /// Returns a configuration file that the program interprets.
     pub fn config_file(&self, path: &str) -> Option<Str> {
         self.inputs.note_read(&shell::files::clean(path));
-        self.files.read(path)
+        self.load(path)
+    }
+
+    /// Reads a file that the program won't read again by itself, and remembers its text.
+    pub(crate) fn load(&self, path: &str) -> Option<Str> {
+        let text = self.files.read(path)?;
+        if !self.files.is_from_image(path) {
+            self.loaded_files.borrow_mut().insert(shell::files::clean(path).into(), text.clone());
+        }
+        Some(text)
+    }
+
+    /// Removes and returns what [`ProcessEnv::load`] has read.
+    pub(crate) fn take_loaded_files(&self) -> BTreeMap<Str, Str> {
+        self.loaded_files.take()
     }
 
     /// Returns the Pod's hostname.

@@ -10,7 +10,7 @@ pub mod triggers;
 
 use std::sync::Arc;
 
-use base::{Duration, Str};
+use base::{BTreeMap, Duration, Str};
 use images::fill::{Known, fill};
 use images::{Condition, RootStep};
 use network::{
@@ -84,6 +84,9 @@ pub struct Server {
     pub bind_error: Str,
     /// The command line, if the server reads its configuration again on SIGHUP.
     pub reload_command: Vec<String>,
+    /// The text of the user's configuration files when the server read them, by path. The simulation
+    /// never reads it.
+    pub loaded_files: BTreeMap<Str, Str>,
     /// How `ps` lists the server, if it renames its process and starts workers.
     pub processes: Option<Arc<ProcessTitles>>,
     /// The database, if the server is one.
@@ -236,6 +239,7 @@ impl Server {
             root_steps: Arc::default(),
             bind_error: base::lit!("listen tcp :{{port}}: bind: address already in use"),
             reload_command: Vec::new(),
+            loaded_files: BTreeMap::new(),
             processes: None,
             store: None,
             starts_in: Duration::millis(50),

@@ -91,6 +91,12 @@ pub trait Facts {
         Vec::new()
     }
 
+    /// Returns whether a request that a Pod sent at `at` has failed, and nothing that decided its
+    /// outcome has changed since.
+    fn failure_stands(&self, _pod: &Key, _at: Instant) -> bool {
+        false
+    }
+
     /// Tests whether a Service delivers traffic, especially that of its recent clients.
     fn connectivity(&self, _service: &Service, _clients: &[Key]) -> Connectivity {
         Connectivity::Untested

@@ -84,6 +84,11 @@ impl<'a> RunningContainer<'a> {
         self.mounted(path)?.1?.text()
     }
 
+    /// Returns the text that a configuration file had when the container's server last read it.
+    pub fn loaded_file(self, path: &str) -> Option<&'a Str> {
+        self.container.loaded_file(path)
+    }
+
     /// Returns the text of a file in a volume or the writable layer.
     pub fn file_text(self, path: &str) -> Option<&'a Str> {
         self.file(path)?.text()

@@ -17,6 +17,11 @@ pub(super) fn configure(server: &mut Server, line: &Line<'_>) {
     let Some(path) = line.option("-conf") else { return };
     match load(path, line) {
         Ok(corefile) => {
+            // This plugin reads the file again whenever it changes.
+            if corefile.has("reload") {
+                line.process_env.take_loaded_files();
+            }
+
             server.ports.retain(|(port, _)| *port != 53);
             for block in corefile.servers.iter().rev() {
                 for port in [(block.port, Protocol::Udp), (block.port, Protocol::Tcp)] {

@@ -101,7 +101,7 @@ impl Diagram for Application {
         let filter = self.filter.as_deref();
         let includes = |namespace: &str| !is_system(namespace) || filter == Some(namespace);
         let workloads = workloads::all(cx.world, &self.pods, &includes);
-        let references = self.references.of_all(cx.world, &workloads);
+        let references = self.references.of_all(cx, &workloads);
 
         let graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
         let pulses = graph.pulses(self.drawn.replace(cx.now));

@@ -4,7 +4,7 @@
 //! Environment variables and `subPath` mounts keep the value from when the container started. The
 //! kubelet updates other mounted files.
 
-mod references;
+pub(super) mod references;
 mod source;
 mod summary;
 mod usage;
@@ -137,7 +137,8 @@ pub fn is_referenced(world: &World, subject: &Subject) -> bool {
 /// Returns whether a Pod refers to a ConfigMap or Secret. The cluster's CA certificate doesn't count,
 /// because nearly every Pod has it beside its ServiceAccount token.
 pub fn refers_to(pod: &Pod, subject: &Subject) -> bool {
-    subject.key.name != "kube-root-ca.crt" && !references::of_pod(pod, subject, &[]).is_empty()
+    subject.key.name != "kube-root-ca.crt"
+        && !references::of_spec(&pod.spec, subject, &[]).is_empty()
 }
 
 /// Chooses the ConfigMap or Secret to show by default. Prefers user-created objects, and then those

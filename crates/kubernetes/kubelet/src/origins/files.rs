@@ -51,6 +51,7 @@ impl Inspection<'_> {
         values.extend(self.missing_workers());
         for mounted in self.mounts() {
             values.extend(self.sub_path_flaw(&mounted));
+            values.extend(self.outdated_in_server(&mounted));
             values.extend(self.keys(&mounted, matches!(failure, Detail::Exit(_))));
         }
         values
@@ -147,7 +148,36 @@ impl Inspection<'_> {
         };
 
         let origin = Origin::new(message, vec![self.mount_field(mounted, "subPath")]);
-        Some(self.value(path, "", suspicion, origin))
+        Some(self.value(path, old.first().map_or("", Str::as_str), suspicion, origin))
+    }
+
+    /// Describes the files whose keys have changed since the running server read them.
+    fn outdated_in_server(&self, mounted: &Mounted<'_>) -> Vec<DerivedValue> {
+        // With a subPath, the file itself is outdated.
+        if !self.container.running() || !mounted.mount.sub_path.is_empty() {
+            return Vec::new();
+        }
+        let Some(current) = volumes::generate(&self.source, mounted.volume) else {
+            return Vec::new();
+        };
+
+        let outdated = current.iter().filter_map(|(inner, node)| {
+            let path = mounted.path_of(inner)?;
+            let loaded = self.container.loaded_file(&path)?;
+            if node.text() == Some(loaded) {
+                return None;
+            }
+
+            let key = self.key_at(mounted, inner);
+            let source = key.as_ref().map_or(format!("Volume {}", mounted.volume.name), label);
+            let message = format!(
+                "{source} has changed since the server read {path}. The server doesn't read the \
+                 file again by itself, so restart the Pod."
+            );
+            let input = key.unwrap_or_else(|| self.mount_field(mounted, "name"));
+            Some(self.value(&path, loaded, Suspicion::Outdated, Origin::new(message, vec![input])))
+        });
+        outdated.collect()
     }
 
     /// Describes the ServiceAccount token, if the container needs it and admission has left it out.

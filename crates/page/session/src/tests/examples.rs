@@ -27,6 +27,7 @@ mod problem_causes;
 mod problem_summaries;
 mod problems;
 mod resources;
+mod settings_in_use;
 mod summaries;
 mod symptoms;
 mod time_ranges;

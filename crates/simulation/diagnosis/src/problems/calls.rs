@@ -12,8 +12,12 @@ use super::scan::{ProblemId, SETTLES_IN, Scan};
 use super::{Problem, Symptom, Target};
 use crate::FieldRef;
 use crate::lookup::instant;
-use crate::rules::services;
+use crate::rules::{origins, services};
+use crate::scope::Scope;
 use crate::wording::qualified_name;
+
+/// The number of a caller's Pods that are searched for an outdated setting.
+const PODS_MAX: usize = 12;
 
 /// A call from a workload, an Ingress or a route to a Service.
 pub struct Call {
@@ -133,13 +137,24 @@ fn broken(scan: &Scan<'_>, call: &Call) -> Option<(Key, Problem)> {
         Some(source) => t!("problem-call-configured", address, source),
         None => t!("problem-call-observed", address),
     };
-    let cause = Some(format!("{origin} {fault}"));
+    let cause = match outdated_setting(scan, call) {
+        Some(outdated) => Some(format!("{origin} {fault} {outdated}")),
+        None => Some(format!("{origin} {fault}")),
+    };
     let summary = (symptom == Symptom::CallToMissingService)
         .then(|| t!("summary-problem-no-service", caller = caller.name(), name));
     let missing = (symptom == Symptom::CallToMissingService)
         .then(|| FieldRef::named(Service::INFO, &service.namespace, &service.name, ""));
     let problem = Problem::new(caller, symptom, title, since);
     Some((service.clone(), Problem { cause, missing, summary, ..problem }))
+}
+
+/// Says why the caller still has an address, if its ConfigMap or Secret has changed since.
+fn outdated_setting(scan: &Scan<'_>, call: &Call) -> Option<Str> {
+    let pods = Scope::of(scan.cluster, &call.caller).pods;
+    let mut pods = pods.iter().filter_map(Object::get).take(PODS_MAX);
+    let origin = pods.find_map(|pod| origins::outdated(scan.cluster, pod, &call.service.name))?;
+    Some(origin.message)
 }
 
 /// Returns the problem of a Service whose other ports work, so that it has none of its own.

@@ -82,6 +82,13 @@ pub fn doubt(cluster: &Cluster, object: &Object) -> Option<Finding> {
     suspect(cluster, object, Suspicion::Doubtful)
 }
 
+/// Finds an outdated value of a Pod that contains `text`, and returns its origin.
+pub fn outdated(cluster: &Cluster, pod: &Pod, text: &str) -> Option<Origin> {
+    let mut all = ContainerRef::all(pod).flat_map(|it| values(cluster, &it, &Detail::None));
+    let value = all.find(|it| it.suspicion == Suspicion::Outdated && it.text.contains(text))?;
+    Some(value.origin)
+}
+
 fn suspect(cluster: &Cluster, object: &Object, threshold: Suspicion) -> Option<Finding> {
     let containers = ContainerRef::all(object.get()?);
     let values: Vec<DerivedValue> =

@@ -79,7 +79,7 @@ impl Reader<'_> {
     /// Returns a file in `conf.d` that the entrypoint generates from a template.
     fn generated(&self, path: &str) -> Option<Str> {
         let name = path.strip_prefix(CONF_D)?;
-        let template = self.process_env.files.read(&format!("{TEMPLATES}{name}.template"));
+        let template = self.process_env.load(&format!("{TEMPLATES}{name}.template"));
         let template = template.filter(|text| !text.is_empty())?;
         let mut text = template.to_string();
         for (name, value) in self.process_env.env.iter().rev() {
@@ -95,7 +95,7 @@ impl Reader<'_> {
     fn file(&mut self, path: &str, depth: usize) -> Option<Result<Vec<Directive>, String>> {
         let (files, generated) = (self.process_env.files, self.generated(path));
         let is_stock = generated.is_none() && files.is_from_image(path);
-        let mut text = generated.or_else(|| files.read(path))?;
+        let mut text = generated.or_else(|| self.process_env.load(path))?;
         if is_stock && depth == 0 && text.is_empty() {
             text = ASSUMED_CONFIG.into();
         }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use api::core::v1::{Pod, ServicePort};
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
-use base::{Duration, Instant, Str};
+use base::{Instant, Str};
 use controller_manager::services::target_port;
 use diagnosis::addresses::{self, Address, Evidence};
 use i18n::t;
@@ -22,8 +22,6 @@ use super::services::Backend;
 use crate::diagrams::{ADDON, Subject};
 use crate::item::{fact, state};
 
-/// How long a failed request marks its call as failing, if no cause is found.
-const FAILURE_SHOWN_FOR: Duration = Duration::secs(5);
 /// Two names differ by one typing error if they have this many letters in common at their ends,
 /// and no more than `TYPO_LEN_MAX` in between, as when two letters are swapped.
 const TYPO_SHARED_MIN: usize = 3;
@@ -163,9 +161,10 @@ impl Graph<'_> {
     fn add_observed(&mut self, references: &[Rc<References>]) {
         let unresolved = self.edges.iter().filter(|edge| edge.status == CallStatus::Unresolved);
         let unresolved: Vec<(usize, usize)> = unresolved.map(|edge| (edge.from, edge.to)).collect();
-        for (caller, target, seen) in self.cx.traffic.calls.iter() {
+        let calls = &self.cx.traffic.calls;
+        for (caller, target, seen) in calls.iter() {
             let Some(from) = self.node_of(caller) else { continue };
-            if self.cx.traffic.calls.is_outdated(self.cx.world, caller, target) {
+            if calls.is_outdated(self.cx.world, caller, target) {
                 continue;
             }
             // A simulated application tries all of its configured addresses, even optional ones.
@@ -192,10 +191,7 @@ impl Graph<'_> {
                     references.get(from).and_then(|it| it.setting_for(&target.key, namespace));
             }
 
-            // A client that retries may still be waiting for its next request to time out.
-            let shown_for = FAILURE_SHOWN_FOR + seen.latency.min(seen.pause);
-            let has_just_failed = seen.failed && self.cx.now.since(seen.last) < shown_for;
-            if has_just_failed && edge.status == CallStatus::Ok {
+            if edge.status == CallStatus::Ok && calls.is_failing(self.cx, caller, target) {
                 edge.status = CallStatus::RequestFailed;
             }
         }

@@ -55,7 +55,7 @@ impl DependencyTracker {
 
         let includes = |namespace: &str| !is_system(namespace);
         let workloads = workloads::all(cx.world, pods, &includes);
-        let references = references.of_all(cx.world, &workloads);
+        let references = references.of_all(cx, &workloads);
         let graph = Graph::build(cx, &workloads, &includes, &references, probes);
 
         let mut calls = Vec::new();

@@ -8,11 +8,13 @@ use network::trace::NoAddress;
 use network::{HopKind, Outcome, Trace};
 
 use super::workloads;
-use crate::diagrams::Subject;
+use crate::diagrams::{DiagramContext, Subject};
 use crate::world::World;
 
 /// How long a call is kept after its last request.
 const KEPT_FOR: Duration = Duration::secs(60);
+/// How long a failed request marks its call, even if its cause may have been repaired.
+const FAILURE_SHOWN_FOR: Duration = Duration::secs(5);
 /// The most calls that are kept.
 const CALLS_MAX: usize = 4_096;
 
@@ -106,6 +108,16 @@ impl ObservedCalls {
     /// Returns the calls as caller, target and observation.
     pub fn iter(&self) -> impl Iterator<Item = (&Subject, &Subject, &Observation)> {
         self.calls.iter().map(|((from, to), (seen, _))| (from, to, seen))
+    }
+
+    /// Returns whether a call's latest request has failed, and the next one would probably fail too.
+    pub fn is_failing(&self, cx: &DiagramContext<'_>, caller: &Subject, target: &Subject) -> bool {
+        let call = (caller.clone(), target.clone());
+        let Some((seen, sender)) = self.calls.get(&call) else { return false };
+
+        // A client that retries may still be waiting for its next request to time out.
+        let is_recent = cx.now.since(seen.last) < FAILURE_SHOWN_FOR + seen.latency.min(seen.pause);
+        seen.failed && (is_recent || cx.facts.failure_stands(sender, seen.last))
     }
 
     /// Returns whether a call failed in a Pod that has been replaced since. Its successor may have

@@ -46,7 +46,7 @@ impl Application {
         self.pods.update(cx.world);
         let includes = |other: &str| other == namespace || Some(other) == neighbor;
         let workloads = workloads::all(cx.world, &self.pods, &includes);
-        let references = self.references.of_all(cx.world, &workloads);
+        let references = self.references.of_all(cx, &workloads);
         let graph = Graph::build(cx, &workloads, &includes, &references, &mut self.probes);
         graph.wiring(namespace, &references)
     }

@@ -1,12 +1,11 @@
 //! Finds the environment variables and files through which a Pod reads a ConfigMap or Secret.
 
-use api::core::v1::{Container, KeyToPath, Pod, Volume, VolumeMount};
+use api::core::v1::{Container, KeyToPath, PodSpec, Volume, VolumeMount};
 use base::Str;
+use diagnosis::inside::RunningContainer;
 use protocol::model::config::Delivery;
-use protocol::model::pod::ContainerRole;
 
 use crate::diagrams::Subject;
-use crate::diagrams::containers::{containers_of, role_of};
 
 /// A container's reference to a ConfigMap or Secret.
 pub struct Reference {
@@ -24,6 +23,17 @@ pub struct Reference {
     pub is_optional: bool,
 }
 
+impl Reference {
+    /// Returns the value that the container works with. For a server's configuration file, that is
+    /// the text that the server last read.
+    pub fn value_in_use<'a>(&self, container: RunningContainer<'a>) -> Option<&'a Str> {
+        match self.delivery {
+            Delivery::Variable => container.variable(&self.name),
+            _ => container.loaded_file(&self.name).or_else(|| container.mounted_file(&self.name)),
+        }
+    }
+}
+
 /// The keys of the object that a volume contains.
 struct Projection<'a> {
     /// Empty for all keys.
@@ -32,16 +42,17 @@ struct Projection<'a> {
 }
 
 /// Returns a Pod's references to an object with these keys. Each container's files come first.
-pub fn of_pod(pod: &Pod, object: &Subject, keys: &[Str]) -> Vec<Reference> {
+pub fn of_spec(spec: &PodSpec, object: &Subject, keys: &[Str]) -> Vec<Reference> {
+    let init_containers = spec.init_containers.iter().map(|it| ("initContainers", it));
+    let containers = spec.containers.iter().map(|it| ("containers", it));
+
     let mut all = Vec::new();
-    for container in containers_of(pod) {
-        let is_init = role_of(pod, container) != ContainerRole::Application;
-        let list = if is_init { "initContainers" } else { "containers" };
+    for (list, container) in init_containers.chain(containers) {
         let path = format!("spec.{list}[{}]", container.name);
 
         for (index, mount) in container.volume_mounts.iter().enumerate() {
             let path = format!("{path}.volumeMounts[{index}]");
-            let volume = pod.spec.volumes.iter().find(|volume| volume.name == mount.name);
+            let volume = spec.volumes.iter().find(|volume| volume.name == mount.name);
             for projection in volume.map(|volume| projections(volume, object)).unwrap_or_default() {
                 all.extend(files(container, &path, mount, &projection, keys));
             }

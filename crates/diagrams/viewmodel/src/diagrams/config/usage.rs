@@ -45,7 +45,7 @@ pub struct User<'a> {
 impl<'a> User<'a> {
     /// Returns `None` if the Pod doesn't use the object.
     pub fn of(source: &Source<'a>, pod: &'a Pod) -> Option<User<'a>> {
-        let references = references::of_pod(pod, source.cx.about, &source.keys).into_iter();
+        let references = references::of_spec(&pod.spec, source.cx.about, &source.keys).into_iter();
         let usages: Vec<_> = references.map(|it| Usage::observe(source, pod, it)).collect();
         (!usages.is_empty()).then_some(User { pod, usages })
     }
@@ -134,6 +134,9 @@ impl<'a> Usage<'a> {
             (Freshness::Stale, _) if self.reference.delivery == Delivery::ImmutableFile => {
                 state(StatusIcon::NotReady, t!("config-view-stale-pod"))
             }
+            (Freshness::Stale, _) if self.reference.delivery == Delivery::File => {
+                state(StatusIcon::NotReady, t!("config-view-stale-server"))
+            }
             (Freshness::Stale, _) => state(StatusIcon::NotReady, t!("config-view-stale")),
             (Freshness::Updating, _) => state(StatusIcon::Creating, t!("config-view-updating")),
             (Freshness::Updated, _) => state(StatusIcon::Ready, t!("config-view-updated")),
@@ -162,6 +165,10 @@ fn compare(
     let is_synced = reference.delivery == Delivery::File;
 
     if value.is_some_and(|value| value == wanted) {
+        if reference.value_in_use(container) != value {
+            return Freshness::Stale;
+        }
+
         let is_updated = is_synced && is_newer && edited.is_some();
         return if is_updated { Freshness::Updated } else { Freshness::Current };
     }

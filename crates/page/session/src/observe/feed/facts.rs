@@ -85,6 +85,10 @@ impl Facts for ClusterFacts<'_> {
         self.cluster.try_requests(calls, egress)
     }
 
+    fn failure_stands(&self, pod: &Key, at: Instant) -> bool {
+        diagnosis::failure_stands(self.cluster, pod, at)
+    }
+
     fn connectivity(&self, service: &api::core::v1::Service, clients: &[Key]) -> Connectivity {
         Connectivity::of(self.cluster, service, clients)
     }

@@ -13,7 +13,7 @@ const HEALTHY: &str = "ingress/library>portal loans>catalog loans>records portal
     portal>loans reader>portal";
 
 /// Opens the example before its fault, without its timeline.
-fn library() -> Page {
+pub(super) fn library() -> Page {
     let text = include_str!("../../../../../../content/examples/application.yaml");
     let (before, timeline) = text.split_once("timeline:").unwrap();
     let manifests = &timeline[timeline.find("manifests:").unwrap()..];
@@ -27,7 +27,7 @@ fn card(item: &Item) -> Option<&Card> {
 }
 
 /// Lists the calls whose status is wanted as `from>to`, with the status unless it is `Ok`.
-fn calls(page: &Page, wanted: fn(CallStatus) -> bool) -> String {
+pub(super) fn calls(page: &Page, wanted: fn(CallStatus) -> bool) -> String {
     let mut all = Vec::new();
     for (item, card) in page.board.items().filter_map(|item| Some((item, card(item)?))) {
         let kind = match item.kind {
@@ -160,17 +160,21 @@ fn an_observed_call_is_kept_for_a_minute_and_may_close_a_cycle() {
     assert_eq!(calls(&page, |_| true), HEALTHY);
 }
 
-/// Adds the Service `front`, whose Pod forwards every request to `url`. Only the description of its
-/// image has that address.
+/// Returns the Pod `front`, which forwards every request to `url`. Only the description of its image
+/// has that address.
+pub(super) fn proxy_pod(url: &str) -> String {
+    let description = format!("{{front: {{listens: [80], routes: [{{path: /, proxy: {url}}}]}}}}");
+    format!(
+        "{{apiVersion: v1, kind: Pod, metadata: {{name: front, labels: {{app: front}}, \
+         annotations: {{orrery.dev/images: \"{description}\"}}}}, \
+         spec: {{containers: [{{name: front, image: shop/front}}]}}}}"
+    )
+}
+
+/// Adds a [`proxy_pod`] and its Service.
 fn library_with_proxy(url: &str) -> Page {
     let mut page = library();
-    let description = format!("{{front: {{listens: [80], routes: [{{path: /, proxy: {url}}}]}}}}");
-    let pod = apply(&format!(
-        "apiVersion: v1\nkind: Pod\nmetadata:\n  name: front\n  labels: {{app: front}}\n  \
-         annotations: {{orrery.dev/images: \"{description}\"}}\n\
-         spec: {{containers: [{{name: front, image: shop/front}}]}}"
-    ));
-    page.run(&pod).unwrap();
+    page.run(&apply(&proxy_pod(url))).unwrap();
     page.run("kubectl create service nodeport front --tcp=80 --node-port=30080").unwrap();
     page.until(page.at + Duration::secs(20));
     page
@@ -215,13 +219,39 @@ fn a_call_stays_marked_while_its_client_waits_for_the_next_timeout() {
 }
 
 #[test]
-fn a_policy_that_denies_a_proxy_doesnt_break_the_call_of_its_client() {
+fn a_failed_request_marks_its_call_until_the_call_leaves_the_map() {
+    let mut page = library_with_proxy("http://127.0.0.1:5679");
+    let line = "kubectl exec deploy/catalog -- curl -s front";
+    check_new_calls(&mut page, line, "catalog>front=RequestFailed");
+
+    page.until(page.at + Duration::secs(50));
+    check_new_calls(&mut page, "true", "catalog>front=RequestFailed");
+    assert!(!page.problems.is_all_clear());
+
+    page.until(page.at + Duration::secs(10));
+    check_new_calls(&mut page, "true", "");
+}
+
+#[test]
+fn a_failed_request_stops_marking_its_call_after_a_repair() {
+    let mut page = library_with_proxy("http://127.0.0.1:5679");
+    let line = "kubectl exec deploy/catalog -- curl -s front";
+    check_new_calls(&mut page, line, "catalog>front=RequestFailed");
+
+    page.run("kubectl delete pod front --now").unwrap();
+    page.run(&apply(&proxy_pod("http://loans"))).unwrap();
+    page.until(page.at + Duration::secs(10));
+    check_new_calls(&mut page, "true", "catalog>front");
+}
+
+#[test]
+fn a_policy_that_denies_a_proxy_doesnt_deny_the_call_of_its_client() {
     let mut page = library_with_proxy("http://loans");
     let from_portal = "ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]";
     page.run(&policy(&format!("{{podSelector: {{matchLabels: {{app: loans}}}}, {from_portal}}}")))
         .unwrap();
     let line = "kubectl exec deploy/catalog -- curl -s front; sleep 12";
-    check_new_calls(&mut page, line, "catalog>front front>loans=Denied");
+    check_new_calls(&mut page, line, "catalog>front=RequestFailed front>loans=Denied");
 }
 
 #[test]

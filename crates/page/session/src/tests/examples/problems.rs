@@ -3,6 +3,7 @@
 use base::Duration;
 use protocol::{Command, Fault, View};
 
+use super::application_map::proxy_pod;
 use super::summaries::app;
 use super::{Page, fits};
 use crate::observe::feed::{ClusterFacts, Feed};
@@ -326,19 +327,14 @@ fn requests_that_fail_behind_a_server_are_that_servers_problem() {
 
 #[test]
 fn requests_that_fail_behind_a_proxy_are_that_proxys_problem() {
-    let description = "{app: {listens: [80], routes: [{path: /, proxy: 'http://127.0.0.1:5679'}]}}";
-    let mut page = open(&format!(
-        "{{apiVersion: v1, kind: Pod, metadata: {{name: app, labels: {{app: app}}, \
-         annotations: {{orrery.dev/images: \"{description}\"}}}}, \
-         spec: {{containers: [{{name: app, image: shop/app}}]}}}}"
-    ));
+    let mut page = open(&proxy_pod("http://127.0.0.1:5679"));
     page.until(Duration::secs(20));
-    page.run("kubectl expose pod app --port=80").unwrap();
+    page.run("kubectl expose pod front --port=80").unwrap();
 
-    let script = "while true; do wget -qO- http://app; sleep 2; done";
+    let script = "while true; do wget -qO- http://front; sleep 2; done";
     page.run(&format!("kubectl run visitor --image=busybox -- sh -c '{script}'")).unwrap();
     page.until(page.at + Duration::secs(45));
-    expect(&mut page, "Requests keep failing | Pod app | …5679… | …visitor…");
+    expect(&mut page, "Requests keep failing | Pod front | …5679… | …visitor…");
 }
 
 #[test]

@@ -12,11 +12,11 @@ use cluster::{Cluster, FailedRequest};
 use network::{HopKind, LoginError, Outcome, Place, Refusal, Trace};
 
 use super::{files, routes, server_in};
-use crate::Finding;
 use crate::inside::RunningContainer;
 use crate::lookup::{self, instant};
-use crate::rules::requests::pod_at;
+use crate::rules::requests::{Client, pod_at, read_trace, symptom};
 use crate::rules::services;
+use crate::{FieldRef, Finding};
 
 /// Returns whether something that decided a failure has changed. `explained` has its cause.
 #[cold]
@@ -30,6 +30,24 @@ pub fn is_outdated(cluster: &Cluster, failure: &FailedRequest, explained: &Findi
         || has_gained_endpoints(cluster, explained)
         || failure.from.as_ref().is_some_and(|client| is_replaced(cluster, client, at))
         || has_path_changed(cluster, &failure.trace, at)
+}
+
+/// Returns whether a request that a Pod sent at `at` has failed, and nothing that decided its outcome
+/// has changed since. The Pod may have sent it on behalf of another client.
+pub fn failure_stands(cluster: &Cluster, pod: &Key, at: Instant) -> bool {
+    let mut failures = cluster.failed_requests().filter(|failure| {
+        // A request is recorded either when it's sent or when it ends.
+        let distance = failure.at.max(at) - failure.at.min(at);
+        !failure.is_over && distance <= failure.trace.latency && failure.involves_pod(pod)
+    });
+
+    failures.any(|failure| {
+        let client = failure.from.as_ref().and_then(|it| lookup::get::<Pod>(cluster, it));
+        let client = client.as_ref().map_or(Client::Other, Client::Pod);
+        let place = FieldRef::named(Pod::INFO, &pod.namespace, &pod.name, "");
+        let finding = symptom(cluster, place, String::new());
+        !is_outdated(cluster, failure, &read_trace(cluster, &failure.trace, client, finding))
+    })
 }
 
 /// Iterates over the later writes, apart from those of a status.
