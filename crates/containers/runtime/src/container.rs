@@ -52,6 +52,8 @@ pub struct Container {
     pub image_id: Str,
     /// The start time.
     pub started: Instant,
+    /// When its server last read its configuration again. The simulation never reads it.
+    pub reloaded: Option<Instant>,
     /// The termination status, or `None` while running.
     pub exit: Option<Exit>,
     /// What makes the main process fail, if that is known. Only evidence depends on it.
@@ -173,6 +175,7 @@ impl Container {
             image,
             image_id,
             started: now,
+            reloaded: None,
             exit: None,
             cause: None,
             log: Log::default(),
@@ -412,10 +415,7 @@ impl Container {
         self.signal_count += std::mem::take(&mut process_table.processes.signal_count)
             + signals.iter().filter(|(_, signal)| signal.as_str() != "0").count();
         for (pid, signal) in signals {
-            match signal.as_str() {
-                "HUP" => self.reload(pid, &mut process_table, host),
-                signal => self.signalled(pid, signal, &mut process_table, now),
-            }
+            self.deliver_signal(pid, &signal, &mut process_table, host);
         }
         for end in ended {
             if let Some(at) = process_table.streams.iter().position(|(pid, _)| *pid == end.pid) {
@@ -494,6 +494,20 @@ impl Container {
         }
     }
 
+    /// Delivers a signal that one of the container's processes has sent to the server `pid`.
+    fn deliver_signal(
+        &mut self,
+        pid: u32,
+        signal: &str,
+        process_table: &mut ProcessTable,
+        host: &mut Host<'_>,
+    ) {
+        match signal {
+            "HUP" => self.reload(pid, process_table, host),
+            signal => self.signalled(pid, signal, process_table, host.now),
+        }
+    }
+
     /// Delivers the result of a network call to the process that made it.
     pub fn called(&mut self, id: u64, trace: &Trace, host: &mut Host<'_>) {
         if self.programs_mut().is_some_and(|programs| programs.called(id, trace)) {
@@ -507,6 +521,9 @@ impl Container {
         };
         if let Tool::Requires(pid, index) = tool {
             return self.requirement_checked(pid, index, trace, host);
+        }
+        if let Tool::Checks(check) = tool {
+            return self.name_checked(ask, check, trace, host);
         }
 
         let context = &self.set.image_context;

@@ -546,6 +546,10 @@ impl shell::Host for ContainerHost<'_> {
                 self.signals.push((self.servers.first().map_or(1, |serving| serving.pid), signal));
                 ProgramAction::success(Duration::ZERO, String::new())
             }
+            invocation::ProgramAction::Checks(check) => {
+                let call = check.names[0].call(self.ip?);
+                self.call(ask.id, call, Tool::Checks(check))
+            }
             invocation::ProgramAction::Asks(question) => {
                 let ip = self.ip?;
                 let mut call = question.call(Origin::Pod(ip));

@@ -10,6 +10,7 @@ use shell::compile;
 
 use crate::database::Store;
 use crate::invocation::{Line, ProgramAction, ends};
+use crate::precheck::{Checked, Precheck};
 use crate::server::dependencies::Dependencies;
 use crate::server::{Answer, DefaultResponse, Row, Server};
 use crate::startup::DataDir;
@@ -114,14 +115,28 @@ impl Behavior {
             return action;
         }
 
-        // Other programs of a server read its configuration too.
-        if !is_server
-            && !self.settings.is_empty()
-            && let Err(why) = self.server(line)
-        {
-            return ProgramAction::Fails(why);
+        if is_server || self.settings.is_empty() {
+            return self.action(line);
         }
 
+        // Other programs of a server read its configuration too, and look up the names in it.
+        let mut names = match self.server(line) {
+            Ok(server) => server.requires,
+            Err(why) => return ProgramAction::Fails(why),
+        };
+        names.retain(|requirement| requirement.only_resolves);
+
+        let then = match self.action(line) {
+            action if names.is_empty() => return action,
+            ProgramAction::Ends { prints, code, .. } => Checked::Ends(prints, code),
+            ProgramAction::Signals(signal) => Checked::Signals(signal),
+            action => return action,
+        };
+        ProgramAction::Checks(Box::new(Precheck { names, then }))
+    }
+
+    /// Returns what the program does if nothing is wrong with its server's configuration.
+    fn action(&self, line: &Line<'_>) -> ProgramAction {
         match &self.does {
             ProgramKind::Serves => match self.server(line) {
                 Ok(server) => ProgramAction::Serves(Box::new(server)),

@@ -14,6 +14,7 @@ use shell::{Env, Script};
 use crate::assumption::Assumption;
 use crate::database::client::Ask;
 use crate::inputs::Inputs;
+use crate::precheck::Precheck;
 use crate::server::Server;
 
 /// The most named texts that one template can include. A text could include itself.
@@ -325,6 +326,8 @@ pub enum ProgramAction {
     Fails(String),
     /// Sends a signal to the container's server.
     Signals(Str),
+    /// Looks up names, and goes on only if they resolve.
+    Checks(Box<Precheck>),
 }
 
 /// Creates a task with the given run time, output and exit code.

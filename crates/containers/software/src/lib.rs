@@ -17,6 +17,7 @@ pub mod invocation;
 pub mod loopback;
 pub mod net;
 mod old_paths;
+pub mod precheck;
 mod privileges;
 pub mod server;
 pub mod stand_in;

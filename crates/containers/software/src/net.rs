@@ -34,6 +34,7 @@ use crate::database::{Store, client};
 pub use http_client::{ClientFiles, HttpClient, HttpClientCall, Output};
 
 pub use crate::old_paths::net::*;
+use crate::precheck::Precheck;
 use lookup::Lookup;
 pub use nc::{answer, received_text};
 pub use output::called;
@@ -64,6 +65,8 @@ pub enum Tool {
     Follows(Arc<Store>, IpAddr),
     /// A starting server that checks a requirement: its PID (0 for the main process) and the index.
     Requires(u32, usize),
+    /// A program that looks up the first name of its check.
+    Checks(Box<Precheck>),
 }
 
 /// The result of starting a network tool.

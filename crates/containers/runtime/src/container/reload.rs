@@ -1,4 +1,8 @@
 //! Lets a server read its configuration again on SIGHUP.
+//!
+//! Known deviations:
+//! - The server doesn't look up the names in its new configuration. `nginx -s reload` does that before
+//!   it sends the signal, so only `kill -HUP` loads a configuration whose upstream doesn't resolve.
 
 use std::sync::Arc;
 
@@ -42,6 +46,7 @@ impl Container {
                 Ok(()) => {
                     let Server { errors_per_mille, hangs, starts_in, work, .. } = *server;
                     *server = Server { errors_per_mille, hangs, starts_in, work, ..*new };
+                    self.reloaded = Some(host.now);
                 }
                 Err(error) => self.log.line(host.now, error),
             },

@@ -1,7 +1,10 @@
-//! Checks a starting server's requirements over the network, one after another.
+//! Checks a server's requirements over the network, one after another: when it starts, and for a
+//! program that tests its configuration.
 
+use base::Str;
 use network::Trace;
 use software::net::Tool;
+use software::precheck::{Checked, Precheck};
 use software::server::Server;
 
 use super::{Container, Host, Process};
@@ -50,5 +53,42 @@ impl Container {
             return self.end(host.now, 1, "");
         }
         self.step(host, &mut |processes, world| processes.stop(pid, 1, world));
+    }
+
+    /// Handles the lookup of a check's first name, for the command `ask`.
+    pub(super) fn name_checked(
+        &mut self,
+        ask: u64,
+        mut check: Box<Precheck>,
+        trace: &Trace,
+        host: &mut Host<'_>,
+    ) {
+        let error = check.names.remove(0).error(trace);
+        if error.is_none()
+            && let Some((name, ip)) = check.names.first().zip(host.ip)
+        {
+            let call = name.call(ip);
+            return self.plan(ScheduledCall { at: host.now, ask, call, tool: Tool::Checks(check) });
+        }
+
+        let (out, err, status) = match (error, check.then) {
+            (Some(error), _) => (Str::new(), error + "\n", 1),
+            (None, Checked::Ends(prints, code)) => (prints, String::new(), code),
+            (None, Checked::Signals(signal)) => {
+                self.signal_server(&signal, host);
+                (Str::new(), String::new(), 0)
+            }
+        };
+        self.step(host, &mut |processes, world| {
+            processes.answer(ask, &out, &err, Some(status), world)
+        });
+    }
+
+    fn signal_server(&mut self, signal: &str, host: &mut Host<'_>) {
+        let Some(mut table) = self.process_table.take() else { return };
+        let pid = table.servers.first().map_or(1, |serving| serving.pid);
+        self.signal_count += 1;
+        self.deliver_signal(pid, signal, &mut table, host);
+        self.process_table = Some(table);
     }
 }

@@ -254,6 +254,7 @@ impl ImageContext {
             Some(
                 ProgramAction::Asks(_)
                 | ProgramAction::Signals(_)
+                | ProgramAction::Checks(_)
                 | ProgramAction::RunsJavaScript(_),
             ) => Ok(Program::Script(quoted(&words), Vec::new())),
             None if image.shell && self.has_tool(name) => {

@@ -96,7 +96,7 @@ impl Tool {
             Tool::Ping(ping) => ping.finish(trace),
             Tool::Tls(client) => client.finish(trace, files.now),
             Tool::Asks(question) => question.answered(trace),
-            Tool::Requires(..) => says(String::new(), 0),
+            Tool::Requires(..) | Tool::Checks(_) => says(String::new(), 0),
             Tool::Follows(store, _) => {
                 store.follow(trace, files);
                 says(String::new(), 0)
