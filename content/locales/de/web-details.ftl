@@ -2,7 +2,6 @@ web-details-close = Details schließen
 web-details-component = Kubernetes-Komponente
 web-details-events = Events
 web-details-logs = Logs
-web-details-deleted = Gelöscht
 web-details-open-diagram = Diagramm öffnen
 web-details-last-known = Das ist der letzte bekannte Zustand des Objekts.
 web-details-who = Anzeigen, wer diesen Wert gesetzt hat

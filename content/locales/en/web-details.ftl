@@ -5,7 +5,6 @@ web-details-close = Close Details
 web-details-component = Kubernetes component
 web-details-events = Events
 web-details-logs = Logs
-web-details-deleted = Deleted
 web-details-open-diagram = Open diagram
 web-details-last-known = This is the object's last known state.
 web-details-who = Show who set this value

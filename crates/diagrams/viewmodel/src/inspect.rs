@@ -151,9 +151,15 @@ pub fn inspect_with(
     })?;
 
     let Some(object) = source.object(info, &object_key) else {
-        let text = t!("inspect-deleted", kind = info.kind);
+        // The map also draws a Service that is called, but has never existed.
+        let (word, text) = if source.writes_to(info, &object_key).is_empty() {
+            (t!("inspect-state-not-found"), t!("inspect-not-found", kind = info.kind))
+        } else {
+            (t!("inspect-state-deleted"), t!("inspect-deleted", kind = info.kind))
+        };
         return Some(Inspection {
             gone: true,
+            state: state(StatusIcon::Off, word),
             place: place(info.kind, &object_key.namespace, ""),
             answer: Answer { mark: StatusIcon::Off, text, ..Answer::default() },
             causes: causes::of_gone(info, &object_key, source),

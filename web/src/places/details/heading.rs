@@ -35,15 +35,7 @@ impl Heading {
 
     /// Creates the heading of an API object.
     pub fn of_object(inspection: &Inspection) -> Heading {
-        let state = if inspection.gone {
-            State {
-                mark: StatusIcon::Off,
-                word: t!("web-details-deleted").into(),
-                note: String::new(),
-            }
-        } else {
-            inspection.state.clone()
-        };
+        let state = inspection.state.clone();
         Heading { state, place: inspection.place.clone(), ..Heading::plain(&inspection.title) }
     }
 

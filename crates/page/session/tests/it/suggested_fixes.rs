@@ -201,6 +201,12 @@ fn an_object_that_a_finalizer_holds() {
 }
 
 #[test]
+fn an_object_that_never_existed_isnt_called_deleted() {
+    let seen = until(&mut open(), "service/default/wbe", "This Service doesn't exist.");
+    assert_eq!((seen.gone, seen.state.word.as_str()), (true, "Not found"));
+}
+
+#[test]
 fn a_deleted_pod_names_who_deleted_it_and_its_replacement() {
     let mut page = open();
     let (_, pods) = page.run("kubectl get pods -l app=web -o name");
