@@ -4,7 +4,7 @@
 mod counts;
 mod state;
 
-use api::Object;
+use api::{Json, Object};
 use cluster::Cluster;
 
 use self::state::StateColumn;
@@ -177,13 +177,56 @@ fn item(object: &Object, lists: &[&str], name: &str) -> Option<String> {
         .find(|field| field.parse::<history::Path>().is_ok_and(|path| path.of(&document).is_some()))
 }
 
+/// Leaves out the common start of two texts if [`shown`] would otherwise cut them before they differ.
+pub fn differing_parts(before: &Json, after: &Json) -> [Json; 2] {
+    let (Some(old), Some(new)) = (before.as_str(), after.as_str()) else {
+        return [before.clone(), after.clone()];
+    };
+
+    // Half of what is shown comes before the difference.
+    let common = old.chars().zip(new.chars()).take_while(|(a, b)| a == b).count();
+    let is_short = old.chars().count().max(new.chars().count()) <= VALUE_MAX;
+    if is_short || common <= VALUE_MAX / 2 {
+        return [before.clone(), after.clone()];
+    }
+    [old, new].map(|text| {
+        let rest = text.chars().skip(common - VALUE_MAX / 2);
+        Json::from(String::from_iter(std::iter::once('…').chain(rest)).as_str())
+    })
+}
+
 /// Formats a field's value for display, truncated to [`VALUE_MAX`] characters. A Secret's is masked.
-pub fn shown(kind: &str, path: &str, value: Option<&api::Json>) -> String {
+pub fn shown(kind: &str, path: &str, value: Option<&Json>) -> String {
     if value.is_some() && editor::is_masked(kind, path) {
         return editor::MASK.into();
     }
     match value {
         Some(value) => scenario::short(value, VALUE_MAX),
         None => i18n::t!("provenance-unset").into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[track_caller]
+    fn check(before: &str, after: &str, want: [&str; 2]) {
+        let parts = differing_parts(&before.into(), &after.into());
+        assert_eq!(parts.map(|part| shown("ConfigMap", "data.file", Some(&part))), want);
+    }
+
+    #[test]
+    fn short_values_are_shown_whole() {
+        check("nginx:1.27", "nginx:1.28", ["nginx:1.27", "nginx:1.28"]);
+    }
+
+    #[test]
+    fn long_values_are_shown_where_they_differ() {
+        check(
+            "server { listen 80; location / { proxy_pass http://web:8080; } }",
+            "server { listen 80; location / { proxy_pass http://web; } }",
+            ["… { proxy_pass http://web:8080; } }", "… { proxy_pass http://web; } }"],
+        );
     }
 }

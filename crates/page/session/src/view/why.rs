@@ -221,8 +221,9 @@ fn describe_write(link: &Link) -> String {
         }
         (None, None) => t!("provenance-left-unset", actor, object, field),
         (None, Some(_)) => t!("provenance-set", actor, object, field, value),
-        (Some(before), Some(_)) => {
-            let previous = format_value(link, Some(before));
+        (Some(before), Some(after)) => {
+            let [previous, value] =
+                values::differing_parts(before, after).map(|it| format_value(link, Some(&it)));
             t!("provenance-changed", actor, object, field, value, previous)
         }
     }
