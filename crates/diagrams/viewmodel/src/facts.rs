@@ -174,6 +174,11 @@ pub trait Facts {
         None
     }
 
+    /// Returns whether a stand-in runs in a Pod, so that its requests are guesses.
+    fn has_stand_in(&self, _pod: &Pod) -> bool {
+        true
+    }
+
     /// Returns the entries of a volume's top directory, or `None` if they are unknown. `node` is the
     /// node to look on if the volume is a directory of its host.
     fn files_on(&self, _volume: &PersistentVolume, _node: &str) -> Option<Vec<DiskEntry>> {

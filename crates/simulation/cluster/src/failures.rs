@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use base::{BTreeMap, Duration, Instant, Str};
 use kubectl::report::{ErrorKind, ErrorReport, Report};
+use network::proxied::Proxied;
 use network::{HopKind, IpAddr, Origin, SocketAddr, Trace};
 
 use crate::{Cluster, Command};
@@ -88,7 +89,13 @@ impl FailedRequest {
     /// Returns whether the request, or a failed lookup or call on its path, went to an IP address.
     pub fn involves_address(&self, ip: &str) -> bool {
         let Ok(ip) = ip.parse::<IpAddr>() else { return false };
-        any_call(&self.trace, &|trace| destination(trace).1.is_some_and(|to| to.ip() == ip))
+        let is_to_ip = |trace: &Trace| direct_destination(trace).1.is_some_and(|to| to.ip() == ip);
+        any_call(&self.trace, &|trace| match trace.split_at_proxies() {
+            Some(Proxied { own, forwarded }) => {
+                is_to_ip(&own) || forwarded.iter().any(|(_, trace)| is_to_ip(trace))
+            }
+            None => is_to_ip(trace),
+        })
     }
 }
 
@@ -265,8 +272,17 @@ fn any_call(trace: &Trace, wanted: &dyn Fn(&Trace) -> bool) -> bool {
         })
 }
 
-/// Returns the name that a request looked up, and the address that it then connected to.
+/// Returns the name that a request's client looked up, and the address that it then connected to.
+/// Where a proxy sent the request from there makes no difference.
 fn destination(trace: &Trace) -> (Str, Option<SocketAddr>) {
+    match trace.split_at_proxies() {
+        Some(proxied) => direct_destination(&proxied.own),
+        None => direct_destination(trace),
+    }
+}
+
+/// Like [`destination`], for a request that no proxy has forwarded.
+fn direct_destination(trace: &Trace) -> (Str, Option<SocketAddr>) {
     let mut host = Str::new();
     let mut address = None;
     for hop in &trace.hops {

@@ -12,6 +12,7 @@ use runtime::{Container, ExecIo, Machine, Sandbox};
 use shell::files::{self, Mount, Node, Tree};
 
 use crate::lookup::{instant, list};
+use crate::rules::containers::ContainerRef;
 
 /// The command that asks a container's main process to stop.
 pub const STOP_COMMAND: [&str; 3] = ["sh", "-c", "kill 1"];
@@ -205,6 +206,12 @@ impl<'a> RunningContainer<'a> {
         let disk = self.sandbox.disks.get(index).and_then(|name| self.machine.disk(name));
         disk.or(self.sandbox.volumes.get(index))
     }
+}
+
+/// Returns whether a stand-in runs in one of a Pod's containers, or did so in its latest run.
+pub fn has_stand_in(cluster: &Cluster, pod: &Pod) -> bool {
+    let mut processes = ContainerRef::all(pod).filter_map(|container| container.process(cluster));
+    processes.any(|it| it.has_skipped_program || it.any_server().is_some_and(|it| it.is_stand_in))
 }
 
 /// Returns the host name of the registry that an image is pulled from, unless its name is invalid.

@@ -65,6 +65,26 @@ fn check(line: &str, url: &str, want: &[&str]) {
 }
 
 #[test]
+fn a_proxy_that_hasnt_read_its_corrected_configuration_is_named_as_such() {
+    let configure = |address: &str| {
+        format!(
+            "kubectl create configmap edge --dry-run=client -o yaml --from-literal=default.conf=\
+             'server {{ location / {{ proxy_pass http://{address}; }} }}' | kubectl apply -f -"
+        )
+    };
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: edge, labels: {app: edge}}, spec: \
+        {volumes: [{name: site, configMap: {name: edge}}], containers: [{name: nginx, image: nginx, \
+        volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}]}}";
+    let lines = [
+        configure("web:8080"),
+        format!("echo '{pod}' | kubectl apply -f -"),
+        "kubectl expose pod edge --port=80; kubectl wait --for=condition=Ready pod/edge".into(),
+        configure("web"),
+    ];
+    check(&lines.join("; "), "edge", &["504", "ConfigMap edge has changed since the server read"]);
+}
+
+#[test]
 fn a_service_name_is_requested_from_a_client_pod() {
     let shown = running().visit("web");
     assert_eq!((&*shown.url, &*shown.status, shown.is_html), ("http://web/", "200 OK", true));
@@ -319,6 +339,27 @@ fn a_page_from_guest_code_loads_and_reloads() {
     page.visit("late");
     page.assert_shows(&["200 OK", "sum 3"]);
     assert_eq!(page.visit("late").body.as_deref(), Some("sum 3"));
+}
+
+#[test]
+fn an_error_from_guest_code_is_a_failed_request_until_one_succeeds() {
+    guest_native::install();
+    let line = "kubectl run late --image=node:20-alpine --port=80 --expose -- node -e \
+        'http.createServer((request, response) => setTimeout(() => \
+        response.writeHead(request.url == `/` ? 200 : 502).end(), 800)).listen(80)'";
+    let mut page = fast();
+    page.finish(line);
+    page.visit("late");
+    page.assert_shows(&["200 OK"]);
+
+    let has_failure = |page: &Page| {
+        let mut failures = page.host.run().unwrap().cluster().failed_requests();
+        failures.any(|it| !it.is_over && it.trace.http().is_some_and(|it| it.status == 502))
+    };
+    page.visit("late/broken");
+    page.until("the failure is known", has_failure);
+    page.visit("http://late/");
+    page.until("the failure is over", |page| !has_failure(page));
 }
 
 #[test]

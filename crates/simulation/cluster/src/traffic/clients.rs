@@ -288,6 +288,7 @@ impl Cluster {
             }
         } else if matches!(client, Client::Polling { command: Some(_), .. }) {
             self.traffic.requests.count(self.now, None, &trace);
+            self.note_user_result(journey.caller(), &trace);
         }
 
         let mut at = self.now.max(journey.began() + trace.latency);

@@ -18,6 +18,8 @@ use crate::wording::qualified_name;
 
 /// The number of a caller's Pods that are searched for an outdated setting.
 const PODS_MAX: usize = 12;
+/// The number of recent writes that are searched for the edit that broke a call.
+const WRITES_MAX: usize = 1_000;
 
 /// A call from a workload, an Ingress or a route to a Service.
 pub struct Call {
@@ -66,8 +68,9 @@ pub struct Unexposed {
 
 /// Reports broken calls. Runs after the scans of Pods and Services.
 pub fn scan(scan: &mut Scan<'_>, calls: &[Call], unexposed: &[Unexposed]) {
-    // The callers of one Service share a problem, and so do those that one policy denies.
-    let mut reported: BTreeMap<(Key, Symptom), ProblemId> = BTreeMap::new();
+    // The callers of one Service share a problem, and so do those that one policy denies. Each wrong
+    // port is a mistake of its own.
+    let mut reported: BTreeMap<(Key, Symptom, &str), ProblemId> = BTreeMap::new();
     for call in calls {
         let caller = match call.is_workload {
             true => call.caller.name().to_string(),
@@ -76,7 +79,9 @@ pub fn scan(scan: &mut Scan<'_>, calls: &[Call], unexposed: &[Unexposed]) {
         let name = &call.service.name;
 
         if let Some((key, problem)) = broken(scan, call) {
-            let id = *reported.entry((key, problem.symptom)).or_insert_with(|| {
+            let address =
+                if problem.symptom == Symptom::CallToWrongPort { &call.address } else { "" };
+            let id = *reported.entry((key, problem.symptom, address)).or_insert_with(|| {
                 scan.problems.push(problem);
                 scan.problems.len() - 1
             });
@@ -133,11 +138,16 @@ fn broken(scan: &Scan<'_>, call: &Call) -> Option<(Key, Problem)> {
         return None;
     }
 
+    // An edit or a new Pod may have brought the address, and an edit may have removed the port.
+    let pods = Scope::of(scan.cluster, caller).pods;
+    let created = pods.iter().map(|pod| instant(pod.meta().creation_timestamp));
+    let since = created.chain(last_edit(scan, call)).fold(since, Instant::max);
+
     let origin = match &call.source {
         Some(source) => t!("problem-call-configured", address, source),
         None => t!("problem-call-observed", address),
     };
-    let cause = match outdated_setting(scan, call) {
+    let cause = match outdated_setting(scan, &pods, &service.name) {
         Some(outdated) => Some(format!("{origin} {fault} {outdated}")),
         None => Some(format!("{origin} {fault}")),
     };
@@ -149,12 +159,23 @@ fn broken(scan: &Scan<'_>, call: &Call) -> Option<(Key, Problem)> {
     Some((service.clone(), Problem { cause, missing, summary, ..problem }))
 }
 
-/// Says why the caller still has an address, if its ConfigMap or Secret has changed since.
-fn outdated_setting(scan: &Scan<'_>, call: &Call) -> Option<Str> {
-    let pods = Scope::of(scan.cluster, &call.caller).pods;
-    let mut pods = pods.iter().filter_map(Object::get).take(PODS_MAX);
-    let origin = pods.find_map(|pod| origins::outdated(scan.cluster, pod, &call.service.name))?;
-    Some(origin.message)
+/// Returns when the caller or its Service was last edited, if that is among the recent writes.
+fn last_edit(scan: &Scan<'_>, call: &Call) -> Option<Instant> {
+    let caller = Key::of(call.caller.meta());
+    let mut writes = scan.cluster.server().writes().take(WRITES_MAX);
+    let edit = writes.find(|write| {
+        let is_caller = write.kind == call.caller.info() && write.key == caller;
+        let is_service = write.kind == Service::INFO && write.key == call.service;
+        write.verb != "status" && (is_caller || is_service)
+    });
+    edit.map(|write| write.time)
+}
+
+/// Says why a Pod still has the address of a Service, if its ConfigMap or Secret has changed since.
+fn outdated_setting(scan: &Scan<'_>, pods: &[Object], service: &str) -> Option<Str> {
+    let pods = pods.iter().filter_map(Object::get).take(PODS_MAX);
+    let mut values = pods.flat_map(|pod| origins::outdated(scan.cluster, pod));
+    Some(values.find(|value| value.text.contains(service))?.origin.message)
 }
 
 /// Returns the problem of a Service whose other ports work, so that it has none of its own.

@@ -16,7 +16,7 @@ use super::{Call, CallFault, Problem, Symptom, Target, calls};
 use crate::addresses;
 use crate::lookup::{get, instant, is_addon, top_controller};
 use crate::rules::containers::LISTENS_IN;
-use crate::rules::{requests, services};
+use crate::rules::{refusals, requests, services};
 use crate::scope::Scope;
 use crate::verdict::{ServiceFault, ServiceState, ServiceVerdict};
 use crate::wording::qualified_name;
@@ -64,6 +64,9 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
         }
         scan.visits += remove_explained(cluster, problem, &mut lasting);
     }
+
+    // After a repair, only the next failure shows that the problem is still there.
+    lasting.retain(|failure| refusals::stands(cluster, failure));
 
     // The oldest failure stays the same while several clients take turns.
     let found =

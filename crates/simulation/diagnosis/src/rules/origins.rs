@@ -82,11 +82,10 @@ pub fn doubt(cluster: &Cluster, object: &Object) -> Option<Finding> {
     suspect(cluster, object, Suspicion::Doubtful)
 }
 
-/// Finds an outdated value of a Pod that contains `text`, and returns its origin.
-pub fn outdated(cluster: &Cluster, pod: &Pod, text: &str) -> Option<Origin> {
-    let mut all = ContainerRef::all(pod).flat_map(|it| values(cluster, &it, &Detail::None));
-    let value = all.find(|it| it.suspicion == Suspicion::Outdated && it.text.contains(text))?;
-    Some(value.origin)
+/// Returns the values that a Pod's containers keep although their sources have changed.
+pub fn outdated<'a>(cluster: &'a Cluster, pod: &'a Pod) -> impl Iterator<Item = DerivedValue> + 'a {
+    let all = ContainerRef::all(pod).flat_map(|it| values(cluster, &it, &Detail::None));
+    all.filter(|value| value.suspicion == Suspicion::Outdated)
 }
 
 fn suspect(cluster: &Cluster, object: &Object, threshold: Suspicion) -> Option<Finding> {

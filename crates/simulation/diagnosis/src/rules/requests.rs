@@ -166,13 +166,30 @@ pub fn read_trace(
     let mut finding = read_hops(cluster, trace, client, finding);
     let pod = if let Client::Pod(pod) = client { Some(pod) } else { None };
     let Some(origin) = refusal_origin(cluster, trace, pod) else {
-        return refusals::explain(cluster, trace, pod, finding);
+        let finding = refusals::explain(cluster, trace, pod, finding);
+        return with_outdated_setting(cluster, pod, finding);
     };
 
     // A name that doesn't resolve may just be the wrong one, so the client's setting stays first.
     let at = if matches!(finding.cause, Cause::UnknownHost(_)) { finding.inputs.len() } else { 0 };
     finding.inputs.splice(at..at, origin.inputs.iter().map(field_ref));
     Finding { origin: origin.message, follows: None, ..finding }
+}
+
+/// Adds that the client still has an old value of a setting that decided the failure.
+fn with_outdated_setting(cluster: &Cluster, client: Option<&Object>, finding: Finding) -> Finding {
+    let Some(pod) = client.and_then(Object::get::<Pod>) else { return finding };
+    if !finding.origin.is_empty() || finding.inputs.is_empty() {
+        return finding;
+    }
+
+    let mut origins = origins::outdated(cluster, pod).map(|value| value.origin);
+    match origins
+        .find(|it| it.inputs.iter().any(|input| finding.inputs.contains(&field_ref(input))))
+    {
+        Some(origin) => Finding { origin: origin.message, ..finding },
+        None => finding,
+    }
 }
 
 /// Returns a proxy and its own failed request, which the client saw only as a 502 or 504.

@@ -167,8 +167,10 @@ impl Graph<'_> {
             if calls.is_outdated(self.cx.world, caller, target) {
                 continue;
             }
-            // A simulated application tries all of its configured addresses, even optional ones.
-            if self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to))) {
+            // A stand-in tries all of its configured addresses, even optional ones.
+            let is_optional =
+                self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to)));
+            if is_optional && !calls.is_real(self.cx, caller, target) {
                 continue;
             }
 
@@ -356,7 +358,12 @@ fn is_typo(a: &str, b: &str) -> bool {
     let prefix = a.bytes().zip(b.bytes()).take_while(|(x, y)| x == y).count();
     let from_end = a.bytes().skip(prefix).rev().zip(b.bytes().skip(prefix).rev());
     let shared = prefix + from_end.take_while(|(x, y)| x == y).count();
-    shared >= TYPO_SHARED_MIN && a.len().max(b.len()) - shared <= TYPO_LEN_MAX
+
+    // A short name shares too few letters, so only two swapped letters count.
+    let is_swap = a.len() == b.len()
+        && a.len() > TYPO_LEN_MAX
+        && a.bytes().skip(prefix).take(2).rev().eq(b.bytes().skip(prefix).take(2));
+    (shared >= TYPO_SHARED_MIN || is_swap) && a.len().max(b.len()) - shared <= TYPO_LEN_MAX
 }
 
 /// Describes a call for tooltips and the table: its address, origin and problem.

@@ -120,6 +120,13 @@ impl ObservedCalls {
         seen.failed && (is_recent || cx.facts.failure_stands(sender, seen.last))
     }
 
+    /// Returns whether the caller's own program has sent a call's latest request.
+    pub fn is_real(&self, cx: &DiagramContext<'_>, caller: &Subject, target: &Subject) -> bool {
+        let call = self.calls.get(&(caller.clone(), target.clone()));
+        let sender = call.and_then(|(_, sender)| cx.world.get::<Pod>(sender));
+        sender.is_some_and(|pod| !cx.facts.has_stand_in(pod))
+    }
+
     /// Returns whether a call failed in a Pod that has been replaced since. Its successor may have
     /// other settings, and brings the call back if it fails too.
     pub fn is_outdated(&self, world: &World, caller: &Subject, target: &Subject) -> bool {

@@ -96,6 +96,30 @@ fn a_broken_call_names_its_cause() {
 }
 
 #[test]
+fn two_swapped_letters_are_a_typo_even_in_a_short_name() {
+    let mut page = library();
+    page.run("kubectl create service externalname web --external-name=example.com").unwrap();
+    let set = |value: &str| format!("kubectl set env deployment/loans WEB_ADDR={value}");
+    check(&mut page, &set("wbe:80"), "loans>wbe=MissingService");
+    check(&mut page, &set("wiz:80"), "loans>wiz=Unresolved");
+}
+
+#[test]
+fn each_wrong_port_is_a_problem_of_its_own_since_its_rollout() {
+    let mut page = library();
+    page.until(Duration::mins(5));
+    page.run("kubectl set env deployment/loans CATALOG_ADDR=catalog:81").unwrap();
+    let line = "kubectl set env deployment/portal OTHER_ADDR=catalog:82";
+    check(&mut page, line, "loans>catalog=WrongPort portal>catalog=WrongPort");
+
+    page.until(page.at + Duration::secs(5));
+    assert_eq!(page.problems.total, 2, "{:?}", page.problems);
+    for problem in &page.problems.problems {
+        assert!(Duration::micros(problem.since as i64) >= Duration::mins(5), "{problem:?}");
+    }
+}
+
+#[test]
 fn a_closed_target_port_is_wrong_and_an_undefined_one_leaves_no_endpoints() {
     let mut page = library();
     let target = |port: &str| {

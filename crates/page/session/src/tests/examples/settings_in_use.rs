@@ -102,6 +102,55 @@ fn the_map_and_the_problems_agree_with_a_request_after_any_edits_and_restarts() 
     }
 }
 
+#[test]
+fn failed_requests_are_no_problem_after_their_repair() {
+    for repair in ["rollout restart deploy/edge", "exec deploy/edge -- nginx -s reload"] {
+        for is_sent_again in [false, true] {
+            let mut page = library_with_nginx(FILE, WRONG);
+            let request = "kubectl exec deploy/catalog -- curl -s edge";
+            page.run(request).unwrap();
+            page.run(&configure(RIGHT)).unwrap();
+            page.until(page.at + SYNCS_IN);
+            page.run(request).unwrap();
+
+            page.run(&format!("kubectl {repair}")).unwrap();
+            page.until(page.at + Duration::secs(15));
+            if is_sent_again {
+                page.run(request).unwrap();
+                let cluster = page.host.run().unwrap().cluster();
+                let mut failures = cluster.failed_requests().filter(|it| it.host == "edge");
+                assert!(failures.next().unwrap().is_over);
+            }
+            assert!(page.problems.is_all_clear(), "after {repair}: {:?}", page.problems);
+        }
+    }
+}
+
+#[test]
+fn nginx_keeps_serving_if_the_upstream_of_a_reload_doesnt_resolve() {
+    let mut page = library_with_nginx(FILE, RIGHT);
+    page.run(&configure("nowhere")).unwrap();
+    page.until(page.at + SYNCS_IN);
+
+    let error = page.run("kubectl exec deploy/edge -- nginx -s reload").unwrap_err();
+    assert!(error.contains("host not found in upstream \"nowhere\""), "{error}");
+    assert!(works(&page));
+}
+
+#[test]
+fn an_address_without_a_service_is_a_problem_once_a_real_program_fails_to_reach_it() {
+    let mut page = library();
+    page.run("kubectl run front --image=busybox --env=API_URL=http://stock -- sleep infinity")
+        .unwrap();
+    page.until(page.at + Duration::secs(30));
+    assert_eq!(calls(&page, |status| status != CallStatus::Ok), "front>stock=Unresolved");
+
+    page.run("kubectl exec front -- sh -c 'wget -qO- $API_URL'").unwrap_err();
+    page.until(page.at + Duration::secs(20));
+    assert_eq!(calls(&page, CallStatus::is_failing), "front>stock=MissingService");
+    assert!(listed(&page).contains("Its Pods call stock, from API_URL."), "{}", listed(&page));
+}
+
 #[track_caller]
 fn check_cause(delivery: &str, want: &str) {
     let mut page = library_with_nginx(delivery, WRONG);

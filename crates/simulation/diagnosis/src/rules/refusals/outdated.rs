@@ -7,16 +7,20 @@ use api::core::v1::{Pod, Service};
 use api::wire::Trigger;
 use api::{Key, Kind as _};
 use apiserver::ledger::WriteRecord;
-use base::Instant;
+use base::{Duration, Instant};
 use cluster::{Cluster, FailedRequest};
 use network::{HopKind, LoginError, Outcome, Place, Refusal, Trace};
 
 use super::{files, routes, server_in};
 use crate::inside::RunningContainer;
 use crate::lookup::{self, instant};
+use crate::rules::containers::ContainerRef;
 use crate::rules::requests::{Client, pod_at, read_trace, symptom};
 use crate::rules::services;
 use crate::{FieldRef, Finding};
+
+/// How much longer than its latency a request may take until its result is recorded.
+const DELIVERED_IN: Duration = Duration::secs(1);
 
 /// Returns whether something that decided a failure has changed. `explained` has its cause.
 #[cold]
@@ -35,19 +39,25 @@ pub fn is_outdated(cluster: &Cluster, failure: &FailedRequest, explained: &Findi
 /// Returns whether a request that a Pod sent at `at` has failed, and nothing that decided its outcome
 /// has changed since. The Pod may have sent it on behalf of another client.
 pub fn failure_stands(cluster: &Cluster, pod: &Key, at: Instant) -> bool {
-    let mut failures = cluster.failed_requests().filter(|failure| {
+    cluster.failed_requests().any(|failure| {
         // A request is recorded either when it's sent or when it ends.
         let distance = failure.at.max(at) - failure.at.min(at);
-        !failure.is_over && distance <= failure.trace.latency && failure.involves_pod(pod)
-    });
-
-    failures.any(|failure| {
-        let client = failure.from.as_ref().and_then(|it| lookup::get::<Pod>(cluster, it));
-        let client = client.as_ref().map_or(Client::Other, Client::Pod);
-        let place = FieldRef::named(Pod::INFO, &pod.namespace, &pod.name, "");
-        let finding = symptom(cluster, place, String::new());
-        !is_outdated(cluster, failure, &read_trace(cluster, &failure.trace, client, finding))
+        distance <= failure.trace.latency + DELIVERED_IN
+            && failure.involves_pod(pod)
+            && stands(cluster, failure)
     })
+}
+
+/// Returns whether no later request has succeeded, and nothing that decided a failure has changed.
+pub fn stands(cluster: &Cluster, failure: &FailedRequest) -> bool {
+    if failure.is_over {
+        return false;
+    }
+
+    let client = failure.from.as_ref().and_then(|it| lookup::get::<Pod>(cluster, it));
+    let client = client.as_ref().map_or(Client::Other, Client::Pod);
+    let finding = symptom(cluster, FieldRef::named(Pod::INFO, "", "", ""), String::new());
+    !is_outdated(cluster, failure, &read_trace(cluster, &failure.trace, client, finding))
 }
 
 /// Iterates over the later writes, apart from those of a status.
@@ -89,12 +99,24 @@ fn has_path_changed(cluster: &Cluster, trace: &Trace, at: Instant) -> bool {
     edits_after(cluster, at).any(|write| is_lookup_of(trace, write))
         || trace.refusal.is_some() && trace.place.as_ref().is_some_and(has_successor)
         || has_server_changed(cluster, trace, at)
+        || trace.split_at_proxies().is_some_and(|proxied| {
+            let mut proxies = proxied.forwarded.iter().map(|(proxy, _)| proxy);
+            proxies.any(|proxy| has_successor(proxy) || has_reloaded(cluster, proxy, at))
+        })
         || trace.hops.iter().any(|hop| match &hop.what {
             HopKind::Upstream { from, trace, .. } if !trace.succeeded() => {
                 has_successor(from) || has_path_changed(cluster, trace, at)
             }
             _ => false,
         })
+}
+
+/// Returns whether a server in a Pod has read its configuration after `at`.
+fn has_reloaded(cluster: &Cluster, place: &Place, at: Instant) -> bool {
+    let Some(object) = pod_at(cluster, place) else { return false };
+    let containers = object.get::<Pod>().into_iter().flat_map(ContainerRef::all);
+    let mut processes = containers.filter_map(|container| container.process(cluster));
+    processes.any(|it| it.any_server().is_some() && it.reloaded.unwrap_or(it.started) > at)
 }
 
 /// Returns whether a write is of an object that DNS, a policy or the ingress controller looked for.
