@@ -174,8 +174,8 @@ pub trait Facts {
         None
     }
 
-    /// Returns whether a stand-in runs in a Pod, so that its requests are guesses.
-    fn has_stand_in(&self, _pod: &Pod) -> bool {
+    /// Returns whether some of a Pod's requests may be the simulator's guesses.
+    fn guesses_calls(&self, _pod: &Pod) -> bool {
         true
     }
 

@@ -208,10 +208,13 @@ impl<'a> RunningContainer<'a> {
     }
 }
 
-/// Returns whether a stand-in runs in one of a Pod's containers, or did so in its latest run.
-pub fn has_stand_in(cluster: &Cluster, pod: &Pod) -> bool {
+/// Returns whether some of a Pod's requests may be the simulator's guesses, and not its program's.
+pub fn guesses_calls(cluster: &Cluster, pod: &Pod) -> bool {
     let mut processes = ContainerRef::all(pod).filter_map(|container| container.process(cluster));
-    processes.any(|it| it.has_skipped_program || it.any_server().is_some_and(|it| it.is_stand_in))
+    processes.any(|process| {
+        process.has_skipped_program
+            || process.any_server().is_some_and(|it| it.is_stand_in || it.has_guessed_calls)
+    })
 }
 
 /// Returns the host name of the registry that an image is pulled from, unless its name is invalid.

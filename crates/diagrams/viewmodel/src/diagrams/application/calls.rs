@@ -167,7 +167,7 @@ impl Graph<'_> {
             if calls.is_outdated(self.cx.world, caller, target) {
                 continue;
             }
-            // A stand-in tries all of its configured addresses, even optional ones.
+            // A simulated application tries all of its configured addresses, even optional ones.
             let is_optional =
                 self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to)));
             if is_optional && !calls.is_real(self.cx, caller, target) {

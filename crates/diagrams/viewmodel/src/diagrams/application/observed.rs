@@ -124,7 +124,7 @@ impl ObservedCalls {
     pub fn is_real(&self, cx: &DiagramContext<'_>, caller: &Subject, target: &Subject) -> bool {
         let call = self.calls.get(&(caller.clone(), target.clone()));
         let sender = call.and_then(|(_, sender)| cx.world.get::<Pod>(sender));
-        sender.is_some_and(|pod| !cx.facts.has_stand_in(pod))
+        sender.is_some_and(|pod| !cx.facts.guesses_calls(pod))
     }
 
     /// Returns whether a call failed in a Pod that has been replaced since. Its successor may have

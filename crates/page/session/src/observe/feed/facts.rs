@@ -172,8 +172,8 @@ impl Facts for ClusterFacts<'_> {
         inside::RunningContainer::find(self.cluster, pod, name)
     }
 
-    fn has_stand_in(&self, pod: &Pod) -> bool {
-        inside::has_stand_in(self.cluster, pod)
+    fn guesses_calls(&self, pod: &Pod) -> bool {
+        inside::guesses_calls(self.cluster, pod)
     }
 
     fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {

@@ -151,6 +151,21 @@ fn an_address_without_a_service_is_a_problem_once_a_real_program_fails_to_reach_
     assert!(listed(&page).contains("Its Pods call stock, from API_URL."), "{}", listed(&page));
 }
 
+#[test]
+fn an_optional_address_of_a_known_server_never_becomes_a_problem() {
+    let mut page = library();
+    page.run(
+        "kubectl run front --image=microservices-demo/frontend --env=ASSISTANT_ADDR=assistant:80",
+    )
+    .unwrap();
+    page.until(page.at + Duration::mins(3));
+
+    let cluster = page.host.run().unwrap().cluster();
+    assert!(cluster.failed_requests().any(|failure| failure.host == "assistant"));
+    assert_eq!(calls(&page, |status| status != CallStatus::Ok), "front>assistant=Unresolved");
+    assert_eq!(listed(&page), "");
+}
+
 #[track_caller]
 fn check_cause(delivery: &str, want: &str) {
     let mut page = library_with_nginx(delivery, WRONG);
