@@ -139,7 +139,7 @@ impl Home {
         self.stopped_clusters.iter().any(|stopped| stopped == cluster).then(|| {
             format!(
                 "Unable to connect to the server: the cluster of context \"{context}\" isn't running\n\
-                 # Orrery runs one cluster at a time; delete the newer one to get this one back\n"
+                 # Orrery runs one cluster at a time; delete the newer one to start this one again, empty\n"
             )
         })
     }

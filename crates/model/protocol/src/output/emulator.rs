@@ -1,6 +1,6 @@
 //! A terminal's screen, as tmux emulates it behind a pseudo-terminal.
 //!
-//! Deviations:
+//! Known deviations:
 //! - The size is fixed, because the browser wraps lines.
 //! - Every character takes one column, even a wide or a combining one.
 //! - Clearing the screen also clears the scrollback, and erased cells have no background color.
