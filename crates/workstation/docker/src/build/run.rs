@@ -257,11 +257,14 @@ impl Builder<'_, '_> {
     /// Answers a call from the simulated internet. A build doesn't reach the cluster.
     fn send(&self, call: &Call) -> Trace {
         let ip = match &call.to {
-            To::Name(name) => self.internet.resolve(name),
-            To::Ip(ip) => Some(*ip),
-            To::Resolver => None,
+            To::Name(name) => match self.internet.resolve(name) {
+                Some(ip) => ip,
+                None => return Trace::local(unresolved(name, NoAddress::NoSuchHost)),
+            },
+            To::Ip(ip) => *ip,
+            To::Resolver => containers::GATEWAY,
         };
-        let address = SocketAddr::new(ip.unwrap_or(containers::GATEWAY), call.port);
+        let address = SocketAddr::new(ip, call.port);
         let outcome = match self.internet.serve(address, call.protocol, &call.payload) {
             Reply::Respond { response, .. } => Outcome::Answered(response),
             _ => Outcome::Refused(address),
@@ -275,12 +278,14 @@ impl Builder<'_, '_> {
 /// Answers a call of a command that has no network.
 fn unreachable_trace(call: &Call) -> Trace {
     Trace::local(match &call.to {
-        To::Name(name) => {
-            Outcome::Unresolved { name: name.clone(), server: None, why: NoAddress::Timeout }
-        }
+        To::Name(name) => unresolved(name, NoAddress::Timeout),
         To::Ip(ip) => Outcome::Refused(SocketAddr::new(*ip, call.port)),
         To::Resolver => Outcome::Refused(SocketAddr::new(containers::GATEWAY, call.port)),
     })
+}
+
+fn unresolved(name: &Str, why: NoAddress) -> Outcome {
+    Outcome::Unresolved { name: name.clone(), server: None, why }
 }
 
 /// Returns the missing file that a command failed on, if the base image or a package may have it.
