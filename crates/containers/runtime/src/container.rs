@@ -9,25 +9,26 @@ mod requirements;
 mod sandbox;
 mod serve;
 mod settings;
+mod signals;
 mod usage;
 
 use std::sync::Arc;
 
 use api::evidence::Detail;
-use base::{Duration, Instant, Rng, Str};
+use base::{Instant, Rng, Str};
 use network::{Call, IpAddr, Protocol, Trace};
 use nodejs::{Programs, Quota, Resources, Sockets};
 use shell::files::{Files, Tree};
 use shell::{Basis, Handle, Processes, Script, Start, Terminal, World};
 use software::assumption::Assumption;
 use software::net::Tool;
-use software::server::{Server, Term, Turns};
+use software::server::{Server, Turns};
 
 use super::cpu::CpuAccount;
 use super::guesses::is_strict;
 use super::log::Log;
 use super::node_tools::{ContainerCall, ToolOutput};
-use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall, ending};
+use super::process_table::{ContainerHost, NO_COMMAND, ProcessTable, ScheduledCall};
 use super::program::Program;
 use super::rootfs::{RootFs, at};
 use super::streams::Streams;
@@ -473,41 +474,6 @@ impl Container {
         lines
     }
 
-    /// Handles a signal that a process in the container sent to a server.
-    fn signalled(
-        &mut self,
-        pid: u32,
-        signal: &str,
-        process_table: &mut ProcessTable,
-        now: Instant,
-    ) {
-        if let Some(serving) = process_table.servers.iter_mut().find(|serving| serving.pid == pid) {
-            if let Some((code, after)) = ending(&serving.server, signal) {
-                serving.ends = Some((now + after, code));
-            }
-        } else if let Process::Server(server) = &self.process
-            && signal != "KILL"
-            && let Some((code, after)) = ending(server, signal)
-        {
-            self.process = Process::Ending(code);
-            self.due = Some(now + after);
-        }
-    }
-
-    /// Delivers a signal that one of the container's processes has sent to the server `pid`.
-    fn deliver_signal(
-        &mut self,
-        pid: u32,
-        signal: &str,
-        process_table: &mut ProcessTable,
-        host: &mut Host<'_>,
-    ) {
-        match signal {
-            "HUP" => self.reload(pid, process_table, host),
-            signal => self.signalled(pid, signal, process_table, host.now),
-        }
-    }
-
     /// Delivers the result of a network call to the process that made it.
     pub fn called(&mut self, id: u64, trace: &Trace, host: &mut Host<'_>) {
         if self.programs_mut().is_some_and(|programs| programs.called(id, trace)) {
@@ -601,46 +567,6 @@ impl Container {
             process_table.processes.adopt(self.set.title.clone(), self.started);
             Box::new(process_table)
         })
-    }
-
-    /// Sends SIGTERM. Any delayed shutdown is scheduled through `wake`.
-    pub fn terminate(&mut self, host: &mut Host<'_>) {
-        let term = match &self.process {
-            Process::Server(server) => server.term,
-            Process::Task(..) => Term::Ends(143, Duration::millis(5)),
-            Process::Ending(_) | Process::Gone => return,
-            Process::Script => {
-                let table = self.process_table.as_deref();
-                let main = table.map_or(1, |table| table.main);
-                let table = table.filter(|table| table.processes.is_alone(main));
-                match table
-                    .and_then(|table| table.servers.iter().find(|serving| serving.pid == main))
-                {
-                    Some(serving) => serving.server.term,
-                    None => {
-                        return self.step(host, &mut |processes, world| {
-                            processes.signal(main, "TERM", true, world);
-                        });
-                    }
-                }
-            }
-        };
-
-        match term {
-            Term::Ends(code, after) => {
-                (self.process, self.due) = (Process::Ending(code), Some(host.now + after));
-            }
-            Term::Drains(after) => {
-                self.due = Some(host.now + after);
-                if self.any_server().is_some_and(|server| !server.draining_rows.is_empty())
-                    && let Some(server) = self.server_mut()
-                {
-                    server.begin_draining();
-                }
-            }
-            Term::Ignores => return,
-        }
-        self.step(host, &mut |_, _| {});
     }
 
     /// Terminates the container. An empty `reason` is derived from the exit code.

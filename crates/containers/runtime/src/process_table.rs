@@ -14,7 +14,7 @@ use shell::{Ask, Basis, Files, Processes, ProgramAction};
 use software::assumption::Assumption;
 use software::invocation::{self, ProcessEnv};
 use software::net::{self, Tool};
-use software::server::{DefaultResponse, Server, Term};
+use software::server::{DefaultResponse, Server};
 
 use super::container::{Effect, Neighbor, Settings, neighbors};
 use super::guesses;
@@ -543,7 +543,7 @@ impl shell::Host for ContainerHost<'_> {
                 ProgramAction::failure(Duration::millis(20), why + "\n", 1)
             }
             invocation::ProgramAction::Signals(signal) => {
-                self.signals.push((self.servers.first().map_or(1, |serving| serving.pid), signal));
+                self.signals.push((server_pid(self.servers), signal));
                 ProgramAction::success(Duration::ZERO, String::new())
             }
             invocation::ProgramAction::Checks(check) => {
@@ -594,13 +594,7 @@ impl shell::Host for ContainerHost<'_> {
     }
 }
 
-/// Returns a server's exit code and shutdown delay for a signal, or `None` if it ignores the
-/// signal.
-pub fn ending(server: &Server, signal: &str) -> Option<(i32, Duration)> {
-    match (signal, server.term) {
-        ("KILL", _) => Some((137, Duration::ZERO)),
-        ("TERM" | "QUIT" | "INT", Term::Ends(code, after)) => Some((code, after)),
-        ("TERM" | "QUIT" | "INT", Term::Drains(after)) => Some((0, after)),
-        _ => None,
-    }
+/// Returns the PID of a container's server: the first one that a shell started, or else the main process.
+pub fn server_pid(servers: &[RunningServer]) -> u32 {
+    servers.first().map_or(1, |serving| serving.pid)
 }

@@ -83,12 +83,4 @@ impl Container {
             processes.answer(ask, &out, &err, Some(status), world)
         });
     }
-
-    fn signal_server(&mut self, signal: &str, host: &mut Host<'_>) {
-        let Some(mut table) = self.process_table.take() else { return };
-        let pid = table.servers.first().map_or(1, |serving| serving.pid);
-        self.signal_count += 1;
-        self.deliver_signal(pid, signal, &mut table, host);
-        self.process_table = Some(table);
-    }
 }
