@@ -5,7 +5,8 @@
 #   options        the flags and $VARIABLES that set host, port, user, password, database and text (the query).
 #                  Those under `takes` have a value that changes nothing
 #   switches       the flags that select a table (pretty), leave out headers (bare), turn the password prompt on (asks)
-#                  or off (neverAsks), or change nothing (accepts). Any other flag is recorded as an assumption
+#                  or off (neverAsks), mark a request that the real program may not send (guesses), or change nothing
+#                  (accepts). Any other flag is recorded as an assumption
 #   firstArgument  the parameter that the first positional argument sets. By default, all form the query
 #   sends          `nothing` only connects, and `get` sends an HTTP GET. By default, it sends the query
 #   simulates      the subcommands that it has, if it has others that aren't simulated. Those only connect, and say so
@@ -17,6 +18,7 @@
 - name: reach
   everywhere: true
   port: 0
+  switches: {guesses: [--guess]}
   firstArgument: host
   sends: nothing
   error: "{{why}}"
@@ -24,6 +26,7 @@
 - name: fetch
   everywhere: true
   port: 80
+  switches: {guesses: [--guess]}
   firstArgument: page
   sends: get
   error: "{{why}}"

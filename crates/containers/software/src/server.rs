@@ -119,9 +119,6 @@ pub struct Server {
     pub load: i64,
     /// Whether the server stands in for an unknown program.
     pub is_stand_in: bool,
-    /// Whether its container also calls every Service in its environment, although the real program
-    /// may not. The simulation never reads it.
-    pub has_guessed_calls: bool,
     /// The paths that get a stand-in's response instead of 403 or 404.
     pub guessed_paths: Vec<GuessedPaths>,
     /// Whether the server accepts connections but never responds.
@@ -256,7 +253,6 @@ impl Server {
             memory: None,
             load: 0,
             is_stand_in: false,
-            has_guessed_calls: false,
             guessed_paths: Vec::new(),
             hangs: false,
         }

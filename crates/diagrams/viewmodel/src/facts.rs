@@ -93,7 +93,7 @@ pub trait Facts {
 
     /// Returns whether a request that a Pod sent at `at` has failed, and nothing that decided its
     /// outcome has changed since.
-    fn failure_stands(&self, _pod: &Key, _at: Instant) -> bool {
+    fn has_unrepaired_failure(&self, _pod: &Key, _at: Instant) -> bool {
         false
     }
 
@@ -172,11 +172,6 @@ pub trait Facts {
     /// Returns a running container, for inspecting its environment, files and main process.
     fn container(&self, _pod: &Pod, _name: &str) -> Option<RunningContainer<'_>> {
         None
-    }
-
-    /// Returns whether some of a Pod's requests may be the simulator's guesses.
-    fn guesses_calls(&self, _pod: &Pod) -> bool {
-        true
     }
 
     /// Returns the entries of a volume's top directory, or `None` if they are unknown. `node` is the

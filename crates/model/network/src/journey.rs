@@ -76,6 +76,8 @@ pub struct Journey {
     relays: Vec<Relay>,
     /// The client's [`Call::streams`].
     streams: bool,
+    /// The client's [`Call::is_guess`].
+    is_guess: bool,
     /// The server's calls to its dependencies, while one of them waits for a reply.
     dependencies: Option<Box<Dependencies>>,
     /// How long the server's pending reply took, until that is added to `spent`.
@@ -156,6 +158,7 @@ impl Journey {
             destination: Destination::of(&call),
             host_pod: call.host_pod.clone(),
             streams: call.streams,
+            is_guess: call.is_guess,
             call,
             began: now,
             spent: Duration::ZERO,
@@ -601,6 +604,7 @@ impl Journey {
             place: self.place.take(),
             reused: self.reused,
             refusal: self.refusal.take(),
+            is_guess: self.is_guess,
         }))
     }
 

@@ -18,31 +18,40 @@ impl Trace {
     /// The ingress controller doesn't count as such a server: its client calls an Ingress, which
     /// names the backend itself.
     pub fn split_at_proxies(&self) -> Option<Proxied> {
-        let mut requests = Vec::new();
-        let mut start = 0;
-        let mut end = 0;
-        let mut connections = self.connections().peekable();
-        while let Some(hops) = connections.next() {
-            end += hops.len();
-            if let Some(HopKind::Arrive { place, routing: None, .. }) =
-                hops.last().map(|it| &it.what)
-                && connections.peek().is_some()
-            {
-                requests.push((place, self.request_to_proxy(place, &self.hops[start..end])));
-                start = end;
-            }
-        }
+        let mut arrivals = self.arrivals_at_proxies();
+        let (mut sender, mut start) = arrivals.next()?;
+        let own = self.request_to_proxy(sender, &self.hops[..start]);
 
-        let mut requests = requests.into_iter();
-        let (mut sender, own) = requests.next()?;
         let mut forwarded = Vec::new();
-        for (proxy, request) in requests {
-            forwarded.push((sender.clone(), request));
+        for (proxy, end) in arrivals {
+            forwarded.push((sender.clone(), self.request_to_proxy(proxy, &self.hops[start..end])));
             sender = proxy;
+            start = end;
         }
         forwarded.push((sender.clone(), self.last_request(&self.hops[start..])));
 
-        Some(Proxied { own: Trace { reused: self.reused, ..own }, forwarded })
+        let own = Trace { reused: self.reused, is_guess: self.is_guess, ..own };
+        Some(Proxied { own, forwarded })
+    }
+
+    /// Returns the hops of [`Proxied::own`] without copying them, or `None` if no server forwarded
+    /// the request.
+    pub fn hops_to_proxy(&self) -> Option<&[Hop]> {
+        let (_, end) = self.arrivals_at_proxies().next()?;
+        Some(&self.hops[..end])
+    }
+
+    /// Iterates over the servers that forwarded the request, each with the number of hops up to it.
+    fn arrivals_at_proxies(&self) -> impl Iterator<Item = (&Place, usize)> {
+        let mut end = 0;
+        let followed = self.connections().zip(self.connections().skip(1));
+        followed.filter_map(move |(hops, _)| {
+            end += hops.len();
+            match &hops.last()?.what {
+                HopKind::Arrive { place, routing: None, .. } => Some((place, end)),
+                _ => None,
+            }
+        })
     }
 
     /// Iterates over the hops of each connection: the client's, and one for each proxy. A connection

@@ -89,6 +89,9 @@ pub struct Call {
     pub authorities: Option<Str>,
     /// Whether the client takes a chunked response as it arrives. `timeout` then limits only its head.
     pub streams: bool,
+    /// Whether the simulator sends the call for a program that it doesn't run, and which may never
+    /// send it. The network treats it like any other.
+    pub is_guess: bool,
 }
 
 impl Call {
@@ -112,6 +115,7 @@ impl Call {
             trust: Trust::AnyCertificate,
             authorities: None,
             streams: false,
+            is_guess: false,
         }
     }
 }

@@ -31,6 +31,8 @@ pub struct Trace {
     pub transfer: Transfer,
     /// Why the request failed, if whatever refused it says.
     pub refusal: Option<Arc<Refusal>>,
+    /// The client's [`crate::Call::is_guess`].
+    pub is_guess: bool,
 }
 
 /// How much of a response a [`Trace`] covers. Only guest code and API watches leave one incomplete.
@@ -250,6 +252,7 @@ impl Trace {
             reused: false,
             transfer: Transfer::Complete,
             refusal: None,
+            is_guess: false,
         }
     }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use base::{BTreeMap, Duration, Instant, Str};
 use kubectl::report::{ErrorKind, ErrorReport, Report};
 use network::proxied::Proxied;
+use network::trace::Hop;
 use network::{HopKind, IpAddr, Origin, SocketAddr, Trace};
 
 use crate::{Cluster, Command};
@@ -153,10 +154,12 @@ impl Failures {
         }
     }
 
-    /// Adds a failure, in place of the last one with the same client and destination.
+    /// Adds a failure, in place of the last one with the same client and destination. A guessed request
+    /// never replaces one that the program itself has sent.
     fn keep(&mut self, mut failure: FailedRequest) {
         let previous = self.requests.iter().position(|earlier| {
             earlier.from == failure.from
+                && earlier.trace.is_guess == failure.trace.is_guess
                 && earlier.api_server_error.is_some() == failure.api_server_error.is_some()
                 && earlier.has_destination(&failure.host, failure.address)
         });
@@ -275,17 +278,21 @@ fn any_call(trace: &Trace, wanted: &dyn Fn(&Trace) -> bool) -> bool {
 /// Returns the name that a request's client looked up, and the address that it then connected to.
 /// Where a proxy sent the request from there makes no difference.
 fn destination(trace: &Trace) -> (Str, Option<SocketAddr>) {
-    match trace.split_at_proxies() {
-        Some(proxied) => direct_destination(&proxied.own),
-        None => direct_destination(trace),
-    }
+    trace.hops_to_proxy().map_or_else(|| direct_destination(trace), destination_of_hops)
 }
 
 /// Like [`destination`], for a request that no proxy has forwarded.
 fn direct_destination(trace: &Trace) -> (Str, Option<SocketAddr>) {
+    match &trace.outcome {
+        network::Outcome::Unresolved { name, server, .. } => (name.clone(), *server),
+        _ => destination_of_hops(&trace.hops),
+    }
+}
+
+fn destination_of_hops(hops: &[Hop]) -> (Str, Option<SocketAddr>) {
     let mut host = Str::new();
     let mut address = None;
-    for hop in &trace.hops {
+    for hop in hops {
         match &hop.what {
             HopKind::Resolve { name, found, .. } => {
                 host = name.clone();
@@ -296,11 +303,7 @@ fn direct_destination(trace: &Trace) -> (Str, Option<SocketAddr>) {
             _ => {}
         }
     }
-
-    match &trace.outcome {
-        network::Outcome::Unresolved { name, server, .. } => (name.clone(), *server),
-        _ => (host, address),
-    }
+    (host, address)
 }
 
 /// Restates a DNS tool's query as a failed lookup, if every answer was an error.

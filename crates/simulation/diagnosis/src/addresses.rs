@@ -71,6 +71,19 @@ pub struct Address {
     pub evidence: Evidence,
     /// The variable, ConfigMap or field that holds the address.
     pub source: Str,
+    /// How it reaches a container, if it comes from a ConfigMap or Secret.
+    pub setting: Option<Setting>,
+}
+
+/// An environment variable or mounted file that has an address from a ConfigMap or Secret.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Setting {
+    /// The name of the container.
+    pub container: Str,
+    /// The name of the environment variable, or the path of the file.
+    pub name: Str,
+    /// Whether the ConfigMap or Secret no longer has the address.
+    pub is_outdated: bool,
 }
 
 /// How strongly the context says that a word is an address.
@@ -104,7 +117,8 @@ pub fn find(name: &str, text: &str, source: &Str, found: &mut Vec<Address>) {
             let after_host_key = previous == "-h" || is_key && suggests_host(previous);
             let is_expected = is_host_setting || after_host_key;
             if let Some((host, port, evidence)) = parse(word, is_expected, in_client) {
-                found.push(Address { host: host.into(), port, evidence, source: source.clone() });
+                let source = source.clone();
+                found.push(Address { host: host.into(), port, evidence, source, setting: None });
             }
             in_client |= CLIENTS.contains(&word.rsplit(['/', '(']).next().unwrap_or(word));
             previous = word;

@@ -12,7 +12,6 @@ use runtime::{Container, ExecIo, Machine, Sandbox};
 use shell::files::{self, Mount, Node, Tree};
 
 use crate::lookup::{instant, list};
-use crate::rules::containers::ContainerRef;
 
 /// The command that asks a container's main process to stop.
 pub const STOP_COMMAND: [&str; 3] = ["sh", "-c", "kill 1"];
@@ -88,6 +87,17 @@ impl<'a> RunningContainer<'a> {
     /// Returns the text that a configuration file had when the container's server last read it.
     pub fn loaded_file(self, path: &str) -> Option<&'a Str> {
         self.container.loaded_file(path)
+    }
+
+    /// Returns the last time that the container may have received a new value of an environment
+    /// variable or a mounted file.
+    pub fn last_read(self, name: &str) -> Instant {
+        let started = self.started();
+        if self.loaded_file(name).is_some() {
+            return self.container.reloaded.unwrap_or(started);
+        }
+        let file = self.mounted(name).and_then(|(_, node)| node);
+        file.map_or(started, |node| node.time.max(started))
     }
 
     /// Returns the text of a file in a volume or the writable layer.
@@ -206,15 +216,6 @@ impl<'a> RunningContainer<'a> {
         let disk = self.sandbox.disks.get(index).and_then(|name| self.machine.disk(name));
         disk.or(self.sandbox.volumes.get(index))
     }
-}
-
-/// Returns whether some of a Pod's requests may be the simulator's guesses, and not its program's.
-pub fn guesses_calls(cluster: &Cluster, pod: &Pod) -> bool {
-    let mut processes = ContainerRef::all(pod).filter_map(|container| container.process(cluster));
-    processes.any(|process| {
-        process.has_skipped_program
-            || process.any_server().is_some_and(|it| it.is_stand_in || it.has_guessed_calls)
-    })
 }
 
 /// Returns the host name of the registry that an image is pulled from, unless its name is invalid.

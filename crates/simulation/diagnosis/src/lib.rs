@@ -46,7 +46,7 @@ pub use path::{Path, PathError, Step, names as item_names};
 
 pub use risks::findings_and_risks;
 pub use rules::ingresses::{Backend, backends};
-pub use rules::refusals::{describe_refusal, failure_stands};
+pub use rules::refusals::{describe_refusal, has_unrepaired_failure};
 pub use rules::requests::{Visit, of_visit};
 pub use rules::services::{intended_workload, selects_member};
 pub use scope::unchecked;

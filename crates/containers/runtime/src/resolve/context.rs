@@ -301,11 +301,7 @@ impl ImageContext {
             );
         }
         if name == unknown::SERVER {
-            let mut action = self.command(&words[1..], input, true, process_env)?;
-            if let ProgramAction::Serves(server) = &mut action {
-                server.has_guessed_calls = true;
-            }
-            return Some(action);
+            return self.command(&words[1..], input, true, process_env);
         }
         let last = last || self.is_described_server(words);
         if let Some(behavior) = self.behavior(name, line) {

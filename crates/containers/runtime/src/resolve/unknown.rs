@@ -285,8 +285,8 @@ fn calls(env: &Env) -> Vec<String> {
         let port = port.parse().ok().or_else(|| companion?.parse().ok()).or(usual);
         let Some(port) = port.filter(|port| *port >= 80) else { continue };
         all.push(match scheme {
-            "http" | "https" => format!("fetch {host}:{port}/\n"),
-            _ => format!("reach {host} {port}\n"),
+            "http" | "https" => format!("fetch --guess {host}:{port}/\n"),
+            _ => format!("reach --guess {host} {port}\n"),
         });
     }
     base::sort::naturally(&mut all);
@@ -314,13 +314,13 @@ mod tests {
 
     #[test]
     fn addresses_of_services_are_called() {
-        check(&[("CATALOG", "http://catalog:8080/v1")], "fetch catalog:8080/\n");
-        check(&[("DATABASE_URL", "postgres://me:secret@db/shop")], "reach db 5432\n");
-        check(&[("CARTS_SERVICE_ADDR", "carts:7070")], "reach carts 7070\n");
-        check(&[("DB_HOST", "store"), ("DB_PORT", "3307")], "reach store 3307\n");
+        check(&[("CATALOG", "http://catalog:8080/v1")], "fetch --guess catalog:8080/\n");
+        check(&[("DATABASE_URL", "postgres://me:secret@db/shop")], "reach --guess db 5432\n");
+        check(&[("CARTS_SERVICE_ADDR", "carts:7070")], "reach --guess carts 7070\n");
+        check(&[("DB_HOST", "store"), ("DB_PORT", "3307")], "reach --guess store 3307\n");
         check(
             &[("CART_ADDR", "cart.shop.svc.cluster.local:7070")],
-            "reach cart.shop.svc.cluster.local 7070\n",
+            "reach --guess cart.shop.svc.cluster.local 7070\n",
         );
     }
 

@@ -46,6 +46,8 @@ pub struct Ask {
     client: Arc<Client>,
     /// Whether the client only connects, in place of a subcommand that isn't simulated.
     is_skipped: bool,
+    /// See [`Call::is_guess`].
+    is_guess: bool,
 }
 
 /// A parsed client command line.
@@ -59,6 +61,7 @@ struct ParsedArgs {
     /// The file to run, from `psql -f`.
     script: Option<String>,
     prompt: password::Prompt,
+    is_guess: bool,
 }
 
 impl ParsedArgs {
@@ -202,6 +205,7 @@ impl Client {
             payload,
             client: self.clone(),
             is_skipped,
+            is_guess: parsed.is_guess,
         }))
     }
 
@@ -304,6 +308,7 @@ impl Client {
         match self.effect(switch) {
             Some("pretty") => parsed.question.pretty = true,
             Some("bare") => parsed.question.bare = true,
+            Some("guesses") => parsed.is_guess = true,
             Some("asks") => parsed.prompt = password::Prompt::Always,
             Some("neverAsks") => parsed.prompt = password::Prompt::Never,
             None if !self.pings && !self.reads => process_env.assume(format!(
@@ -390,6 +395,7 @@ impl Ask {
         let to = self.host.parse().map_or_else(|_| To::Name(self.host.clone()), To::Ip);
         let mut call = Call::new(from, to, self.port, self.payload.clone());
         call.timeout = Duration::secs(10);
+        call.is_guess = self.is_guess;
         call
     }
 

@@ -8,6 +8,7 @@ pub(super) mod references;
 mod source;
 mod summary;
 mod usage;
+pub(crate) mod uses;
 
 use api::core::v1::Pod;
 use base::{Duration, Instant};

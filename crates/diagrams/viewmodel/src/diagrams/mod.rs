@@ -9,7 +9,7 @@ mod application;
 mod autoscaler;
 pub(crate) mod bounded;
 mod cluster;
-mod config;
+pub(crate) mod config;
 mod containers;
 pub(crate) mod cronjob;
 mod daemonset;

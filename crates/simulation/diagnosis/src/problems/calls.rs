@@ -1,6 +1,6 @@
 //! Turns the broken calls of the Application map into problems.
 
-use api::core::v1::Service;
+use api::core::v1::{Pod, Service};
 use api::networking::v1::NetworkPolicy;
 use api::object::Key;
 use api::{Kind as _, Object};
@@ -11,12 +11,14 @@ use protocol::StatusIcon;
 use super::scan::{ProblemId, SETTLES_IN, Scan};
 use super::{Problem, Symptom, Target};
 use crate::FieldRef;
+use crate::addresses::Setting;
+use crate::inside::RunningContainer;
 use crate::lookup::instant;
-use crate::rules::{origins, services};
-use crate::scope::Scope;
+use crate::rules::containers::ContainerRef;
+use crate::rules::{origins, services, workloads};
 use crate::wording::qualified_name;
 
-/// The number of a caller's Pods that are searched for an outdated setting.
+/// The number of a caller's Pods whose containers are inspected.
 const PODS_MAX: usize = 12;
 /// The number of recent writes that are searched for the edit that broke a call.
 const WRITES_MAX: usize = 1_000;
@@ -31,8 +33,10 @@ pub struct Call {
     pub service: Key,
     /// The host and port, as the caller gives them.
     pub address: String,
-    /// The setting that holds the address. `None` if the call was only observed.
+    /// The name of what holds the address. `None` if the call was only observed.
     pub source: Option<Str>,
+    /// How the address reaches a container, if it comes from a ConfigMap or Secret.
+    pub setting: Option<Setting>,
     /// Why the call fails, unless that lies with the Service as a whole.
     pub fault: Option<CallFault>,
 }
@@ -82,6 +86,12 @@ pub fn scan(scan: &mut Scan<'_>, calls: &[Call], unexposed: &[Unexposed]) {
             let address =
                 if problem.symptom == Symptom::CallToWrongPort { &call.address } else { "" };
             let id = *reported.entry((key, problem.symptom, address)).or_insert_with(|| {
+                let problem = match problem.symptom {
+                    Symptom::CallToMissingService | Symptom::CallToWrongPort => {
+                        with_history(scan, call, problem)
+                    }
+                    _ => problem,
+                };
                 scan.problems.push(problem);
                 scan.problems.len() - 1
             });
@@ -138,25 +148,55 @@ fn broken(scan: &Scan<'_>, call: &Call) -> Option<(Key, Problem)> {
         return None;
     }
 
-    // An edit or a new Pod may have brought the address, and an edit may have removed the port.
-    let pods = Scope::of(scan.cluster, caller).pods;
-    let created = pods.iter().map(|pod| instant(pod.meta().creation_timestamp));
-    let since = created.chain(last_edit(scan, call)).fold(since, Instant::max);
-
     let origin = match &call.source {
         Some(source) => t!("problem-call-configured", address, source),
         None => t!("problem-call-observed", address),
     };
-    let cause = match outdated_setting(scan, &pods, &service.name) {
-        Some(outdated) => Some(format!("{origin} {fault} {outdated}")),
-        None => Some(format!("{origin} {fault}")),
-    };
+    let cause = Some(format!("{origin} {fault}"));
     let summary = (symptom == Symptom::CallToMissingService)
         .then(|| t!("summary-problem-no-service", caller = caller.name(), name));
     let missing = (symptom == Symptom::CallToMissingService)
         .then(|| FieldRef::named(Service::INFO, &service.namespace, &service.name, ""));
     let problem = Problem::new(caller, symptom, title, since);
     Some((service.clone(), Problem { cause, missing, summary, ..problem }))
+}
+
+/// Dates the problem of a wrong address from the last change that may have brought it, and says if a
+/// correction hasn't reached the caller.
+fn with_history(scan: &mut Scan<'_>, call: &Call, mut problem: Problem) -> Problem {
+    let objects = match call.caller.get::<Pod>() {
+        Some(_) => vec![call.caller.clone()],
+        None => workloads::pods_of(scan.cluster, &call.caller),
+    };
+    let pods: Vec<&Pod> = objects.iter().filter_map(Object::get).collect();
+    scan.visits += 1 + pods.len();
+
+    let created = pods.iter().map(|pod| instant(pod.metadata.creation_timestamp));
+    problem.since = created.chain(last_edit(scan, call)).fold(problem.since, Instant::max);
+
+    let Some(setting) = &call.setting else { return problem };
+    let sample = &pods[..pods.len().min(PODS_MAX)];
+    let reads = sample.iter().filter_map(|pod| last_read(scan, pod, setting));
+    problem.since = reads.fold(problem.since, Instant::max);
+
+    if setting.is_outdated
+        && let Some(cause) = &mut problem.cause
+        && let Some(reason) = why_outdated(scan, sample, setting)
+    {
+        *cause += &format!(" {reason}");
+    }
+    problem
+}
+
+/// Returns the last time that a Pod may have received a new value of a setting.
+fn last_read(scan: &Scan<'_>, pod: &Pod, setting: &Setting) -> Option<Instant> {
+    if let Some(container) = RunningContainer::find(scan.cluster, pod, &setting.container) {
+        return Some(container.last_read(&setting.name));
+    }
+
+    // From its exit on, a container is known to get the current value.
+    let container = ContainerRef::all(pod).find(|it| it.spec.name == setting.container)?;
+    Some(container.process(scan.cluster)?.exit.as_ref()?.at)
 }
 
 /// Returns when the caller or its Service was last edited, if that is among the recent writes.
@@ -171,11 +211,15 @@ fn last_edit(scan: &Scan<'_>, call: &Call) -> Option<Instant> {
     edit.map(|write| write.time)
 }
 
-/// Says why a Pod still has the address of a Service, if its ConfigMap or Secret has changed since.
-fn outdated_setting(scan: &Scan<'_>, pods: &[Object], service: &str) -> Option<Str> {
-    let pods = pods.iter().filter_map(Object::get).take(PODS_MAX);
-    let mut values = pods.flat_map(|pod| origins::outdated(scan.cluster, pod));
-    Some(values.find(|value| value.text.contains(service))?.origin.message)
+/// Says why a Pod still has the old value of a setting, unless it only waits for the kubelet's next sync.
+fn why_outdated(scan: &Scan<'_>, pods: &[&Pod], setting: &Setting) -> Option<Str> {
+    // A subPath can mount the whole directory that has the file.
+    let holds_setting = |name: &str| {
+        setting.name.strip_prefix(name).is_some_and(|it| it.is_empty() || it.starts_with('/'))
+    };
+    let mut values =
+        pods.iter().flat_map(|pod| origins::outdated(scan.cluster, pod, &setting.container));
+    Some(values.find(|value| holds_setting(&value.name))?.origin.message)
 }
 
 /// Returns the problem of a Service whose other ports work, so that it has none of its own.

@@ -15,7 +15,7 @@ use super::scan::{ProblemId, SETTLES_IN, Scan, subject};
 use super::{Call, CallFault, Problem, Symptom, Target, calls};
 use crate::addresses;
 use crate::lookup::{get, instant, is_addon, top_controller};
-use crate::rules::containers::{ContainerRef, LISTENS_IN};
+use crate::rules::containers::LISTENS_IN;
 use crate::rules::{refusals, requests, services};
 use crate::scope::Scope;
 use crate::verdict::{ServiceFault, ServiceState, ServiceVerdict};
@@ -51,8 +51,11 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
         let is_missing = missing_service(cluster, failure).is_some();
         let pause =
             (failure.at - failure.since).min(if is_missing { BACK_OFF_MAX } else { PAUSE_MAX });
+
+        // The address may be optional. The map reports it if anything shows that it's needed.
+        let is_optional = is_missing && failure.trace.is_guess;
         !failure.is_over
-            && !(is_missing && is_guess_of_known_server(cluster, failure))
+            && !is_optional
             && failure.at - failure.since >= FAILS_FOR
             && !scan.has_lasted(failure.at, pause + FAILS_FOR)
             && !failure.trace.hops.iter().any(|hop| matches!(hop.what, HopKind::Denied { .. }))
@@ -67,7 +70,7 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
     }
 
     // After a repair, only the next failure shows that the problem is still there.
-    lasting.retain(|failure| refusals::stands(cluster, failure));
+    lasting.retain(|failure| refusals::is_unrepaired(cluster, failure));
 
     // The oldest failure stays the same while several clients take turns.
     let found =
@@ -86,6 +89,7 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
             address: service.name.to_string(),
             service,
             source: None,
+            setting: None,
             fault: Some(CallFault::MissingService(deletion.map(|write| write.time))),
         };
         return calls::scan(scan, &[call], &[]);
@@ -150,15 +154,6 @@ fn shows_whole_path(cluster: &Cluster, failure: &FailedRequest) -> bool {
     let place = failure.trace.place.as_ref();
     place.is_some_and(|it| it.pod.is_some() && !cluster.is_ingress_controller(it.at.ip()))
         && failure.trace.http().is_none_or(|response| response.status < 500)
-}
-
-/// Returns whether a request is from a known server that the simulator lets call all of its configured
-/// addresses. Only the map can tell whether it needs one of those.
-fn is_guess_of_known_server(cluster: &Cluster, failure: &FailedRequest) -> bool {
-    let client = failure.from.as_ref().and_then(|key| get::<Pod>(cluster, key));
-    let containers = client.iter().filter_map(Object::get).flat_map(ContainerRef::all);
-    let mut servers = containers.filter_map(|container| container.process(cluster)?.any_server());
-    servers.any(|server| server.has_guessed_calls && !server.is_stand_in)
 }
 
 /// Returns the Service that a failed lookup was meant for, if it still doesn't exist.

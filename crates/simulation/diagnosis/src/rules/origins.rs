@@ -82,10 +82,11 @@ pub fn doubt(cluster: &Cluster, object: &Object) -> Option<Finding> {
     suspect(cluster, object, Suspicion::Doubtful)
 }
 
-/// Returns the values that a Pod's containers keep although their sources have changed.
-pub fn outdated<'a>(cluster: &'a Cluster, pod: &'a Pod) -> impl Iterator<Item = DerivedValue> + 'a {
-    let all = ContainerRef::all(pod).flat_map(|it| values(cluster, &it, &Detail::None));
-    all.filter(|value| value.suspicion == Suspicion::Outdated)
+/// Returns the values that a container keeps although their sources have changed.
+pub fn outdated(cluster: &Cluster, pod: &Pod, container: &str) -> Vec<DerivedValue> {
+    let mut values = derived_values(cluster, pod, container, &Detail::None);
+    values.retain(|value| value.suspicion == Suspicion::Outdated);
+    values
 }
 
 fn suspect(cluster: &Cluster, object: &Object, threshold: Suspicion) -> Option<Finding> {

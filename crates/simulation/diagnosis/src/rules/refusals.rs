@@ -15,7 +15,7 @@ use super::containers::ContainerRef;
 use super::requests::pod_at;
 use crate::{Cause, Finding};
 pub use files::behind_probe;
-pub use outdated::{failure_stands, is_outdated, stands};
+pub use outdated::{has_unrepaired_failure, is_outdated, is_unrepaired};
 pub use routes::routing;
 
 /// Says what a server looked for and what it found, if it refused the request.

@@ -183,7 +183,9 @@ fn with_outdated_setting(cluster: &Cluster, client: Option<&Object>, finding: Fi
         return finding;
     }
 
-    let mut origins = origins::outdated(cluster, pod).map(|value| value.origin);
+    let values =
+        ContainerRef::all(pod).flat_map(|it| origins::outdated(cluster, pod, &it.spec.name));
+    let mut origins = values.map(|value| value.origin);
     match origins
         .find(|it| it.inputs.iter().any(|input| finding.inputs.contains(&field_ref(input))))
     {

@@ -235,15 +235,7 @@ impl Server for World {
             }
             _ => (respond(200, format!("{url} asked from {from:?}\n")), 0),
         };
-        Some(Trace {
-            transfer: network::Transfer::Complete,
-            hops: Vec::new(),
-            outcome,
-            latency: base::Duration::secs(seconds),
-            place: None,
-            reused: false,
-            refusal: None,
-        })
+        Some(Trace { latency: base::Duration::secs(seconds), ..Trace::local(outcome) })
     }
 
     fn write(&mut self, path: &str, text: &str) -> Result<(), String> {

@@ -36,8 +36,8 @@ pub struct Edge {
     pub service: Option<Key>,
     /// The address that the caller uses. Empty for an edge that isn't a call.
     pub address: String,
-    /// The setting that holds the address.
-    pub source: Option<Str>,
+    /// The address as the caller's configuration has it.
+    pub configured: Option<Address>,
     /// The requests, if any were observed.
     pub observed: Option<Observation>,
     /// The policies that deny the call.
@@ -55,7 +55,7 @@ impl Edge {
             status: CallStatus::Ok,
             service: None,
             address: String::new(),
-            source: None,
+            configured: None,
             observed: None,
             denied_by: None,
             probe: None,
@@ -77,8 +77,8 @@ pub struct Request {
     pub port: Port,
     /// Whether the caller is known to depend on the Service.
     pub is_needed: bool,
-    /// The setting that holds the address.
-    pub source: Option<Str>,
+    /// The address as the caller's configuration has it.
+    pub configured: Option<Address>,
 }
 
 impl Port {
@@ -135,7 +135,7 @@ impl Graph<'_> {
             || self.has_workload(&service)
             || self.was_deleted(&service)
             || self.is_misspelled(&service);
-        Some(Request { from, service, port, is_needed, source: Some(address.source.clone()) })
+        Some(Request { from, service, port, is_needed, configured: Some(address.clone()) })
     }
 
     fn was_deleted(&self, service: &Key) -> bool {
@@ -161,16 +161,15 @@ impl Graph<'_> {
     fn add_observed(&mut self, references: &[Rc<References>]) {
         let unresolved = self.edges.iter().filter(|edge| edge.status == CallStatus::Unresolved);
         let unresolved: Vec<(usize, usize)> = unresolved.map(|edge| (edge.from, edge.to)).collect();
-        let calls = &self.cx.traffic.calls;
-        for (caller, target, seen) in calls.iter() {
+        for (caller, target, seen) in self.cx.traffic.calls.iter() {
             let Some(from) = self.node_of(caller) else { continue };
-            if calls.is_outdated(self.cx.world, caller, target) {
+            if seen.is_outdated(self.cx.world, caller) {
                 continue;
             }
             // A simulated application tries all of its configured addresses, even optional ones.
             let is_optional =
                 self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to)));
-            if is_optional && !calls.is_real(self.cx, caller, target) {
+            if is_optional && !seen.is_real(self.cx.now) {
                 continue;
             }
 
@@ -178,7 +177,13 @@ impl Graph<'_> {
             if target.kind == "Service" {
                 let port = seen.port.map_or(Port::Any, Port::Number);
                 let service = target.key.clone();
-                self.call_service(Request { from, service, port, is_needed: true, source: None });
+                self.call_service(Request {
+                    from,
+                    service,
+                    port,
+                    is_needed: true,
+                    configured: None,
+                });
             } else if let Some(to) = self.node_of(target) {
                 let probe = seen.port.and_then(|port| self.probe(from, to, port));
                 let address = target.key.name.to_string();
@@ -186,14 +191,14 @@ impl Graph<'_> {
             }
 
             let Some(edge) = self.edges.get_mut(first) else { continue };
-            edge.observed = Some(*seen);
+            edge.observed = Some(seen.clone());
             if edge.status == CallStatus::MissingService {
                 let namespace = &caller.key.namespace;
-                edge.source =
-                    references.get(from).and_then(|it| it.setting_for(&target.key, namespace));
+                edge.configured =
+                    references.get(from).and_then(|it| it.address_of(&target.key, namespace));
             }
 
-            if edge.status == CallStatus::Ok && calls.is_failing(self.cx, caller, target) {
+            if edge.status == CallStatus::Ok && seen.is_failing(self.cx) {
                 edge.status = CallStatus::RequestFailed;
             }
         }
@@ -202,7 +207,7 @@ impl Graph<'_> {
     /// Adds an edge to a Service, or to a placeholder if the Service doesn't exist. Adds nothing
     /// for a Service that isn't part of the graph.
     pub fn call_service(&mut self, request: Request) {
-        let Request { from, service, port, is_needed, source } = request;
+        let Request { from, service, port, is_needed, configured } = request;
         let address = match &port {
             Port::Any => service.name.to_string(),
             Port::Number(number) => format!("{}:{number}", service.name),
@@ -245,7 +250,7 @@ impl Graph<'_> {
             status,
             service,
             address,
-            source,
+            configured,
             probe,
             ..Edge::structural(from, to)
         });
@@ -311,7 +316,9 @@ impl Graph<'_> {
     /// Returns one pulse for each call with a request after `since`.
     pub fn pulses(&self, since: Option<Instant>) -> Vec<Pulse> {
         let is_new = |edge: &&Edge| {
-            since.is_some() && edge.observed.map(|seen| seen.last) > since && edge.from != edge.to
+            since.is_some()
+                && edge.observed.as_ref().map(|seen| seen.last) > since
+                && edge.from != edge.to
         };
         let pulse = |edge: &Edge| Pulse {
             path: [edge.from, edge.to].map(|at| self.nodes[at].item.key.clone()).into(),
@@ -369,8 +376,8 @@ fn is_typo(a: &str, b: &str) -> bool {
 /// Describes a call for tooltips and the table: its address, origin and problem.
 fn describe(edge: &Edge, target: &str) -> String {
     let address = if edge.address.is_empty() { target } else { &edge.address };
-    let call = match (&edge.source, edge.observed) {
-        (Some(source), _) => t!("map-call-configured", address, source),
+    let call = match (&edge.configured, &edge.observed) {
+        (Some(Address { source, .. }), _) => t!("map-call-configured", address, source),
         (None, Some(_)) => t!("map-call-observed", address),
         (None, None) => address.to_owned(),
     };

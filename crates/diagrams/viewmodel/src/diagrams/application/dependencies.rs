@@ -60,9 +60,9 @@ impl DependencyTracker {
 
         let mut calls = Vec::new();
         for edge in &graph.edges {
-            let is_transient = edge.observed.is_some_and(|seen| {
+            let is_transient = edge.observed.as_ref().is_some_and(|seen| {
                 let is_idle = cx.now.since(seen.last) >= seen.pause + seen.pause + IDLE_FOR;
-                edge.source.is_none() && (seen.last.since(seen.first) < CALLED_FOR || is_idle)
+                edge.configured.is_none() && (seen.last.since(seen.first) < CALLED_FOR || is_idle)
             });
             if is_transient {
                 continue;
@@ -76,7 +76,8 @@ impl DependencyTracker {
                 is_workload: edge.from < workloads.len(),
                 service: service.clone(),
                 address: edge.address.clone(),
-                source: edge.source.clone(),
+                source: edge.configured.as_ref().map(|it| it.source.clone()),
+                setting: edge.configured.as_ref().and_then(|it| it.setting.clone()),
                 fault: fault(cx.world, edge, service),
             });
         }

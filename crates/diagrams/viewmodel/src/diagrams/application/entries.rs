@@ -53,7 +53,7 @@ impl Graph<'_> {
                 _ => Port::Name(backend.port.name.clone()),
             };
             let service = Key::new(key.namespace.clone(), backend.name.clone());
-            self.call_service(Request { from, service, port, is_needed: true, source: None });
+            self.call_service(Request { from, service, port, is_needed: true, configured: None });
         }
     }
 
@@ -94,7 +94,7 @@ impl Graph<'_> {
             let port = number
                 .and_then(|number| u16::try_from(number).ok())
                 .map_or(Port::Any, Port::Number);
-            self.call_service(Request { from, service, port, is_needed: true, source: None });
+            self.call_service(Request { from, service, port, is_needed: true, configured: None });
         }
     }
 

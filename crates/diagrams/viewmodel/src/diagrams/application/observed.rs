@@ -22,19 +22,22 @@ const CALLS_MAX: usize = 4_096;
 /// workload whose Pod was called by IP address.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedCalls {
-    /// Each call's requests, and the Pod that sent the latest one.
-    calls: BTreeMap<(Subject, Subject), (Observation, Key)>,
+    calls: BTreeMap<(Subject, Subject), Observation>,
     /// When expired calls were last dropped.
     swept: Option<Instant>,
 }
 
 /// The requests from one workload to one target.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Observation {
+    /// The Pod that sent the latest request.
+    pub sender: Key,
     /// The time of the first request.
     pub first: Instant,
     /// The time of the latest request.
     pub last: Instant,
+    /// The time of the latest request that wasn't the simulator's guess.
+    pub last_real: Option<Instant>,
     /// The longest time between two requests.
     pub pause: Duration,
     /// The port that the latest request was sent to, if it got that far.
@@ -69,27 +72,29 @@ impl ObservedCalls {
         let Some(target) = service.or_else(pod) else { return };
 
         let call = (workloads::of_pod(world, from), target);
-        let earlier = self.calls.get(&call).map(|(seen, _)| *seen);
+        let earlier = self.calls.get(&call);
         if earlier.is_none() && self.calls.len() >= CALLS_MAX {
             return;
         }
 
         let seen = Observation {
+            sender: from.clone(),
             first: earlier.map_or(now, |seen| seen.first),
             last: now,
+            last_real: if trace.is_guess { earlier.and_then(|it| it.last_real) } else { Some(now) },
             pause: earlier.map_or(Duration::ZERO, |seen| seen.pause.max(now.since(seen.last))),
             port: port(trace),
             failed: !trace.succeeded(),
             latency: trace.latency,
         };
-        self.calls.insert(call, (seen, from.clone()));
+        self.calls.insert(call, seen);
     }
 
     /// Drops expired calls, at most once a second.
     pub fn forget(&mut self, now: Instant) {
         if self.swept.is_none_or(|swept| now.since(swept) >= Duration::secs(1)) {
             self.swept = Some(now);
-            self.calls.retain(|_, (seen, _)| now.since(seen.last) < KEPT_FOR);
+            self.calls.retain(|_, seen| now.since(seen.last) < KEPT_FOR);
         }
     }
 
@@ -97,9 +102,12 @@ impl ObservedCalls {
     /// result of its latest request.
     pub fn rewind(&mut self, now: Instant) {
         self.swept = None;
-        self.calls.retain(|_, (seen, _)| {
+        self.calls.retain(|_, seen| {
             if seen.last > now {
-                *seen = Observation { last: now, port: None, failed: false, ..*seen };
+                seen.last = now;
+                seen.last_real = seen.last_real.map(|at| at.min(now));
+                seen.port = None;
+                seen.failed = false;
             }
             seen.first <= now
         });
@@ -107,37 +115,32 @@ impl ObservedCalls {
 
     /// Returns the calls as caller, target and observation.
     pub fn iter(&self) -> impl Iterator<Item = (&Subject, &Subject, &Observation)> {
-        self.calls.iter().map(|((from, to), (seen, _))| (from, to, seen))
+        self.calls.iter().map(|((from, to), seen)| (from, to, seen))
     }
+}
 
-    /// Returns whether a call's latest request has failed, and the next one would probably fail too.
-    pub fn is_failing(&self, cx: &DiagramContext<'_>, caller: &Subject, target: &Subject) -> bool {
-        let call = (caller.clone(), target.clone());
-        let Some((seen, sender)) = self.calls.get(&call) else { return false };
-
+impl Observation {
+    /// Returns whether the latest request has failed, and the next one would probably fail too.
+    pub fn is_failing(&self, cx: &DiagramContext<'_>) -> bool {
         // A client that retries may still be waiting for its next request to time out.
-        let is_recent = cx.now.since(seen.last) < FAILURE_SHOWN_FOR + seen.latency.min(seen.pause);
-        seen.failed && (is_recent || cx.facts.failure_stands(sender, seen.last))
+        let is_recent = cx.now.since(self.last) < FAILURE_SHOWN_FOR + self.latency.min(self.pause);
+        self.failed && (is_recent || cx.facts.has_unrepaired_failure(&self.sender, self.last))
     }
 
-    /// Returns whether the caller's own program has sent a call's latest request.
-    pub fn is_real(&self, cx: &DiagramContext<'_>, caller: &Subject, target: &Subject) -> bool {
-        let call = self.calls.get(&(caller.clone(), target.clone()));
-        let sender = call.and_then(|(_, sender)| cx.world.get::<Pod>(sender));
-        sender.is_some_and(|pod| !cx.facts.guesses_calls(pod))
+    /// Returns whether the caller's own program has recently sent one of the requests.
+    pub fn is_real(&self, now: Instant) -> bool {
+        self.last_real.is_some_and(|at| now.since(at) < KEPT_FOR)
     }
 
-    /// Returns whether a call failed in a Pod that has been replaced since. Its successor may have
+    /// Returns whether the call failed in a Pod that has been replaced since. Its successor may have
     /// other settings, and brings the call back if it fails too.
-    pub fn is_outdated(&self, world: &World, caller: &Subject, target: &Subject) -> bool {
-        let call = (caller.clone(), target.clone());
-        let Some((seen, sender)) = self.calls.get(&call) else { return false };
-
+    pub fn is_outdated(&self, world: &World, caller: &Subject) -> bool {
         // A StatefulSet's new Pod has the name of the old one.
-        let created = world.get::<Pod>(sender).and_then(|pod| pod.metadata.creation_timestamp);
-        seen.failed
+        let sender = world.get::<Pod>(&self.sender);
+        let created = sender.and_then(|pod| pod.metadata.creation_timestamp);
+        self.failed
             && !matches!(caller.kind, "Job" | "CronJob")
-            && created.is_none_or(|created| created.instant() > seen.last)
+            && created.is_none_or(|created| created.instant() > self.last)
     }
 }
 

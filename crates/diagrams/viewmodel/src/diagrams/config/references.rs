@@ -5,6 +5,7 @@ use base::Str;
 use diagnosis::inside::RunningContainer;
 use protocol::model::config::Delivery;
 
+use super::uses::{self, Use};
 use crate::diagrams::Subject;
 
 /// A container's reference to a ConfigMap or Secret.
@@ -63,33 +64,9 @@ pub fn of_spec(spec: &PodSpec, object: &Subject, keys: &[Str]) -> Vec<Reference>
     all
 }
 
-fn is_named(object: &Subject, kind: &str, name: &Str) -> bool {
-    object.kind == kind && object.key.name == *name
-}
-
 fn projections<'a>(volume: &'a Volume, object: &Subject) -> Vec<Projection<'a>> {
-    let mut all = Vec::new();
-    let mut add = |kind: &str, name: &Str, items: &'a [KeyToPath], optional: Option<bool>| {
-        if is_named(object, kind, name) {
-            all.push(Projection { items, is_optional: optional == Some(true) });
-        }
-    };
-
-    if let Some(map) = &volume.config_map {
-        add("ConfigMap", &map.name, &map.items, map.optional);
-    }
-    if let Some(secret) = &volume.secret {
-        add("Secret", &secret.secret_name, &secret.items, secret.optional);
-    }
-    for source in volume.projected.iter().flat_map(|projected| &projected.sources) {
-        if let Some(map) = &source.config_map {
-            add("ConfigMap", &map.name, &map.items, map.optional);
-        }
-        if let Some(secret) = &source.secret {
-            add("Secret", &secret.name, &secret.items, secret.optional);
-        }
-    }
-    all
+    let sources = uses::in_volume(volume).into_iter().filter(|(used, _)| used.is_of(object));
+    sources.map(|(used, items)| Projection { items, is_optional: used.is_optional }).collect()
 }
 
 fn files(
@@ -137,7 +114,7 @@ fn variable(
     path: &str,
     name: String,
     key: Option<&Str>,
-    optional: Option<bool>,
+    used: &Use,
 ) -> Reference {
     Reference {
         container: container.name.clone(),
@@ -145,23 +122,16 @@ fn variable(
         path: path.into(),
         name,
         key: key.cloned(),
-        is_optional: optional == Some(true),
+        is_optional: used.is_optional,
     }
 }
 
 /// Returns the references in `env`.
 fn named_variables(container: &Container, path: &str, object: &Subject) -> Vec<Reference> {
     let references = container.env.iter().filter_map(|entry| {
-        let from = entry.value_from.as_ref()?;
-        let (key, optional) = match (&from.config_map_key_ref, &from.secret_key_ref) {
-            (Some(map), _) if is_named(object, "ConfigMap", &map.name) => (&map.key, map.optional),
-            (_, Some(secret)) if is_named(object, "Secret", &secret.name) => {
-                (&secret.key, secret.optional)
-            }
-            _ => return None,
-        };
+        let (used, key) = uses::in_variable(entry).filter(|(used, _)| used.is_of(object))?;
         let path = format!("{path}.env[{}]", entry.name);
-        Some(variable(container, &path, entry.name.to_string(), Some(key), optional))
+        Some(variable(container, &path, entry.name.to_string(), Some(key), &used))
     });
     references.collect()
 }
@@ -176,22 +146,18 @@ fn imported_variables(
     let mut all = Vec::new();
     for (index, from) in container.env_from.iter().enumerate() {
         let path = format!("{path}.envFrom[{index}]");
-        let optional = match (&from.config_map_ref, &from.secret_ref) {
-            (Some(map), _) if is_named(object, "ConfigMap", &map.name) => map.optional,
-            (_, Some(secret)) if is_named(object, "Secret", &secret.name) => secret.optional,
-            _ => continue,
-        };
+        let Some(used) = uses::in_import(from).filter(|used| used.is_of(object)) else { continue };
 
         let before = all.len();
         for key in keys {
             let name = format!("{}{key}", from.prefix);
             // An entry of `env` takes precedence.
             if container.env.iter().all(|entry| entry.name != name.as_str()) {
-                all.push(variable(container, &path, name, Some(key), optional));
+                all.push(variable(container, &path, name, Some(key), &used));
             }
         }
         if all.len() == before {
-            all.push(variable(container, &path, "envFrom".into(), None, optional));
+            all.push(variable(container, &path, "envFrom".into(), None, &used));
         }
     }
     all

@@ -12,6 +12,7 @@ use i18n::t;
 use protocol::{Answer, StatusIcon};
 
 use super::says;
+use crate::diagrams::config::uses;
 use crate::inspect::related::users;
 use crate::inspect::{Source, last_seen};
 use crate::item::short_name;
@@ -193,16 +194,6 @@ fn of_configuration(object: &Object, source: &dyn Source) -> Answer {
 /// Returns whether a Pod takes environment variables from this ConfigMap or Secret.
 fn reads(pod: &Pod, object: &Object) -> bool {
     let containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
-    let mut whole = containers.clone().flat_map(|container| &container.env_from);
-    let variables = containers.flat_map(|container| &container.env);
-    let mut keys = variables.filter_map(|variable| variable.value_from.as_ref());
-
-    let name = Some(object.name());
-    if object.get::<Secret>().is_some() {
-        whole.any(|from| from.secret_ref.as_ref().map(|secret| &secret.name) == name)
-            || keys.any(|from| from.secret_key_ref.as_ref().map(|key| &key.name) == name)
-    } else {
-        whole.any(|from| from.config_map_ref.as_ref().map(|map| &map.name) == name)
-            || keys.any(|from| from.config_map_key_ref.as_ref().map(|key| &key.name) == name)
-    }
+    let mut sources = containers.flat_map(uses::in_environment);
+    sources.any(|used| used.kind == object.info().kind && used.name == *object.name())
 }

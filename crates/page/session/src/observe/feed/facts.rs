@@ -85,8 +85,8 @@ impl Facts for ClusterFacts<'_> {
         self.cluster.try_requests(calls, egress)
     }
 
-    fn failure_stands(&self, pod: &Key, at: Instant) -> bool {
-        diagnosis::failure_stands(self.cluster, pod, at)
+    fn has_unrepaired_failure(&self, pod: &Key, at: Instant) -> bool {
+        diagnosis::has_unrepaired_failure(self.cluster, pod, at)
     }
 
     fn connectivity(&self, service: &api::core::v1::Service, clients: &[Key]) -> Connectivity {
@@ -170,10 +170,6 @@ impl Facts for ClusterFacts<'_> {
 
     fn container(&self, pod: &Pod, name: &str) -> Option<inside::RunningContainer<'_>> {
         inside::RunningContainer::find(self.cluster, pod, name)
-    }
-
-    fn guesses_calls(&self, pod: &Pod) -> bool {
-        inside::guesses_calls(self.cluster, pod)
     }
 
     fn files_on(&self, volume: &PersistentVolume, node: &str) -> Option<Vec<inside::DiskEntry>> {

@@ -70,36 +70,82 @@ fn works(page: &Page) -> bool {
     cluster.preview_response("", "http://node-1:30080", 0).unwrap().succeeded()
 }
 
+fn first_problem_began(page: &Page) -> Duration {
+    Duration::micros(page.problems.problems[0].since as i64)
+}
+
+/// What a user does to the address or to the server.
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    Correct,
+    Break,
+    RestartPod,
+    Reload,
+    RestartContainer,
+}
+
+impl Step {
+    const ALL: [Step; 5] =
+        [Step::Correct, Step::Break, Step::RestartPod, Step::Reload, Step::RestartContainer];
+
+    fn command(self) -> String {
+        match self {
+            Step::Correct => configure(RIGHT),
+            Step::Break => configure(WRONG),
+            Step::RestartPod => "kubectl rollout restart deployment edge".into(),
+            Step::Reload => "kubectl exec deploy/edge -- nginx -s reload".into(),
+            Step::RestartContainer => "kubectl exec deploy/edge -- kill 1".into(),
+        }
+    }
+}
+
 #[test]
 fn the_map_and_the_problems_agree_with_a_request_after_any_edits_and_restarts() {
-    let steps = [
-        configure(RIGHT),
-        configure(WRONG),
-        "kubectl rollout restart deployment edge".into(),
-        "kubectl exec deploy/edge -- nginx -s reload".into(),
-        "kubectl exec deploy/edge -- kill 1".into(),
-    ];
+    // These leave the server with the wrong address, and then with the right one.
+    let first_steps = [Step::Correct, Step::RestartPod, Step::Break];
 
     for delivery in [FILE, SUB_PATH, TEMPLATE_FILE, VARIABLE, IMPORTED_VARIABLE] {
         let mut rng = Rng::stream(1, delivery);
         let mut page = library_with_nginx(delivery, WRONG);
+        let random =
+            std::iter::repeat_with(|| Step::ALL[rng.below(Step::ALL.len() as u64) as usize]);
 
-        // The first steps leave the server with the wrong address, and then with the right one.
-        let random = std::iter::repeat_with(|| rng.below(steps.len() as u64) as usize).take(8);
         let mut history = Vec::new();
-        for step in [0, 2, 1].into_iter().chain(random) {
+        let mut last_worked = None;
+        for step in first_steps.into_iter().chain(random.take(8)) {
             history.push(step);
-            page.run(&steps[step]).unwrap();
+            page.run(&step.command()).unwrap();
             page.until(
                 page.at + if history.len() % 2 == 0 { Duration::secs(50) } else { SYNCS_IN },
             );
 
-            let failing = calls(&page, CallStatus::is_failing);
-            let want = if works(&page) { "" } else { "edge>loans=WrongPort" };
-            assert_eq!(failing, want, "with {delivery} after the steps {history:?}");
-            assert_eq!(listed(&page).is_empty(), want.is_empty(), "{}", listed(&page));
+            let context = format!("with {delivery} after {history:?}: {}", listed(&page));
+            let is_working = works(&page);
+            let want = if is_working { "" } else { "edge>loans=WrongPort" };
+            assert_eq!(calls(&page, CallStatus::is_failing), want, "{context}");
+            assert_eq!(listed(&page).is_empty(), is_working, "{context}");
+
+            // A problem is never older than the last request that worked.
+            if is_working {
+                last_worked = Some(page.at);
+            } else if let Some(at) = last_worked {
+                // The timestamps of objects have whole seconds.
+                assert!(first_problem_began(&page) + Duration::secs(1) >= at, "{context}");
+            }
         }
     }
+}
+
+#[test]
+fn a_problem_that_a_reload_caused_dates_from_the_reload() {
+    let mut page = library_with_nginx(FILE, RIGHT);
+    page.run(&Step::Break.command()).unwrap();
+    page.until(page.at + SYNCS_IN);
+
+    let before = page.at;
+    page.run(&Step::Reload.command()).unwrap();
+    page.until(page.at + Duration::secs(5));
+    assert!(first_problem_began(&page) >= before);
 }
 
 #[test]
@@ -151,19 +197,42 @@ fn an_address_without_a_service_is_a_problem_once_a_real_program_fails_to_reach_
     assert!(listed(&page).contains("Its Pods call stock, from API_URL."), "{}", listed(&page));
 }
 
-#[test]
-fn an_optional_address_of_a_known_server_never_becomes_a_problem() {
+/// Runs an image with the address of a Service that doesn't exist, until the simulator has
+/// guessed a call to it.
+fn library_with_front(image: &str, variable: &str) -> Page {
     let mut page = library();
-    page.run(
-        "kubectl run front --image=microservices-demo/frontend --env=ASSISTANT_ADDR=assistant:80",
-    )
-    .unwrap();
+    let lines = [
+        format!("kubectl run front --image={image} --port=8080 --env={variable}=assistant:80"),
+        "kubectl expose pod front".into(),
+    ];
+    for line in lines {
+        page.run(&line).unwrap();
+    }
     page.until(page.at + Duration::mins(3));
 
     let cluster = page.host.run().unwrap().cluster();
-    assert!(cluster.failed_requests().any(|failure| failure.host == "assistant"));
-    assert_eq!(calls(&page, |status| status != CallStatus::Ok), "front>assistant=Unresolved");
-    assert_eq!(listed(&page), "");
+    assert!(cluster.failed_requests().any(|it| it.host == "assistant" && it.trace.is_guess));
+    page
+}
+
+#[test]
+fn a_guessed_call_to_a_missing_service_is_no_problem() {
+    for image in ["microservices-demo/frontend", "example.com/team/front:1"] {
+        let page = library_with_front(image, "ASSISTANT_ADDR");
+        assert_eq!(calls(&page, |status| status != CallStatus::Ok), "front>assistant=Unresolved");
+        assert_eq!(listed(&page), "", "{image}");
+    }
+}
+
+#[test]
+fn a_call_that_an_images_description_declares_is_no_guess() {
+    let mut page = library_with_front("microservices-demo/frontend", "CURRENCY_SERVICE_ADDR");
+    page.run("kubectl exec deploy/catalog -- curl -s front:8080").unwrap();
+
+    // A guessed request follows in that time, and must not hide the real one.
+    page.until(page.at + Duration::secs(40));
+    assert!(calls(&page, CallStatus::is_failing).contains("front>assistant=MissingService"));
+    assert!(listed(&page).contains("from CURRENCY_SERVICE_ADDR."), "{}", listed(&page));
 }
 
 #[track_caller]
@@ -181,6 +250,14 @@ fn a_problem_that_outlasts_its_correction_asks_for_a_restart() {
     check_cause(FILE, "ConfigMap edge has changed since the server read /etc/nginx/conf.d/");
     check_cause(SUB_PATH, "is mounted with subPath, which gets no updates. Restart the Pod");
     check_cause(VARIABLE, "Variables are set only at the start, so restart the Pod.");
+}
+
+#[test]
+fn an_edit_that_leaves_the_wrong_address_doesnt_ask_for_a_restart() {
+    let mut page = library_with_nginx(FILE, WRONG);
+    page.run(&configure(&format!("{WRONG}/v2"))).unwrap();
+    page.until(page.at + SYNCS_IN);
+    assert!(listed(&page).contains("Service loans has no such port. |"), "{}", listed(&page));
 }
 
 #[test]

@@ -38,18 +38,18 @@ pub fn is_outdated(cluster: &Cluster, failure: &FailedRequest, explained: &Findi
 
 /// Returns whether a request that a Pod sent at `at` has failed, and nothing that decided its outcome
 /// has changed since. The Pod may have sent it on behalf of another client.
-pub fn failure_stands(cluster: &Cluster, pod: &Key, at: Instant) -> bool {
+pub fn has_unrepaired_failure(cluster: &Cluster, pod: &Key, at: Instant) -> bool {
     cluster.failed_requests().any(|failure| {
         // A request is recorded either when it's sent or when it ends.
         let distance = failure.at.max(at) - failure.at.min(at);
         distance <= failure.trace.latency + DELIVERED_IN
             && failure.involves_pod(pod)
-            && stands(cluster, failure)
+            && is_unrepaired(cluster, failure)
     })
 }
 
 /// Returns whether no later request has succeeded, and nothing that decided a failure has changed.
-pub fn stands(cluster: &Cluster, failure: &FailedRequest) -> bool {
+pub fn is_unrepaired(cluster: &Cluster, failure: &FailedRequest) -> bool {
     if failure.is_over {
         return false;
     }
