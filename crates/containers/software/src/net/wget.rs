@@ -178,7 +178,7 @@ impl Wget {
     ) -> Result<(), String> {
         let response = trace.http().ok_or_else(|| match trace.certificate() {
             Some((_, Some(error))) => error.of_curl().1,
-            _ => failure(&trace.outcome),
+            _ => failure(&trace.outcome, &self.url.authority),
         })?;
         if self.url.next(trace).is_some() {
             return if self.redirects < REDIRECTS_MAX {
@@ -209,12 +209,12 @@ impl Wget {
     }
 }
 
-/// Returns wget's error message for a failed request.
-fn failure(outcome: &Outcome) -> String {
+/// Returns wget's error message for a failed request. `authority` is the URL's host and port.
+fn failure(outcome: &Outcome, authority: &str) -> String {
     match outcome {
         Outcome::Answered(_) => "error getting response".into(),
         Outcome::AnswerTimeout(_) => "download timed out".into(),
-        Outcome::Unresolved { name, .. } => format!("bad address '{name}'"),
+        Outcome::Unresolved { .. } => format!("bad address '{authority}'"),
         Outcome::Reset(_) => "error getting response: Connection reset by peer".into(),
         Outcome::Refused(at) | Outcome::ConnectTimeout(at) => {
             format!("can't connect to remote host ({}): {}", at.ip(), reason(outcome))
