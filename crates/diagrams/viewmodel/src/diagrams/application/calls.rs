@@ -131,11 +131,16 @@ impl Graph<'_> {
         };
         let service = keys.into_iter().find(is_meant)?;
 
-        let is_needed = self.services.contains_key(&service)
-            || self.has_workload(&service)
-            || self.was_deleted(&service)
-            || self.is_misspelled(&service);
+        let is_needed = self.seems_needed(&service);
         Some(Request { from, service, port, is_needed, configured: Some(address.clone()) })
+    }
+
+    /// Returns whether the cluster suggests that the address of a Service isn't an optional one.
+    fn seems_needed(&self, service: &Key) -> bool {
+        self.services.contains_key(service)
+            || self.has_workload(service)
+            || self.was_deleted(service)
+            || self.is_misspelled(service)
     }
 
     fn was_deleted(&self, service: &Key) -> bool {
@@ -159,17 +164,9 @@ impl Graph<'_> {
 
     /// Adds an edge for each call that was recently observed.
     fn add_observed(&mut self, references: &[Rc<References>]) {
-        let unresolved = self.edges.iter().filter(|edge| edge.status == CallStatus::Unresolved);
-        let unresolved: Vec<(usize, usize)> = unresolved.map(|edge| (edge.from, edge.to)).collect();
         for (caller, target, seen) in self.cx.traffic.calls.iter() {
             let Some(from) = self.node_of(caller) else { continue };
             if seen.is_outdated(self.cx.world, caller) {
-                continue;
-            }
-            // A simulated application tries all of its configured addresses, even optional ones.
-            let is_optional =
-                self.node_of(target).is_some_and(|to| unresolved.contains(&(from, to)));
-            if is_optional && !seen.is_real(self.cx.now) {
                 continue;
             }
 
@@ -177,13 +174,10 @@ impl Graph<'_> {
             if target.kind == "Service" {
                 let port = seen.port.map_or(Port::Any, Port::Number);
                 let service = target.key.clone();
-                self.call_service(Request {
-                    from,
-                    service,
-                    port,
-                    is_needed: true,
-                    configured: None,
-                });
+
+                // The simulator lets a program call all of its addresses, even optional ones.
+                let is_needed = seen.is_real(self.cx.now) || self.seems_needed(&service);
+                self.call_service(Request { from, service, port, is_needed, configured: None });
             } else if let Some(to) = self.node_of(target) {
                 let probe = seen.port.and_then(|port| self.probe(from, to, port));
                 let address = target.key.name.to_string();
@@ -191,6 +185,10 @@ impl Graph<'_> {
             }
 
             let Some(edge) = self.edges.get_mut(first) else { continue };
+            if edge.status == CallStatus::Unresolved {
+                continue;
+            }
+
             edge.observed = Some(seen.clone());
             if edge.status == CallStatus::MissingService {
                 let namespace = &caller.key.namespace;

@@ -218,9 +218,12 @@ fn library_with_front(image: &str, variable: &str) -> Page {
 #[test]
 fn a_guessed_call_to_a_missing_service_is_no_problem() {
     for image in ["microservices-demo/frontend", "example.com/team/front:1"] {
-        let page = library_with_front(image, "ASSISTANT_ADDR");
-        assert_eq!(calls(&page, |status| status != CallStatus::Ok), "front>assistant=Unresolved");
-        assert_eq!(listed(&page), "", "{image}");
+        for variable in ["ASSISTANT_ADDR", "ASSISTANT"] {
+            let page = library_with_front(image, variable);
+            let unusual = calls(&page, |status| status != CallStatus::Ok);
+            assert_eq!(unusual, "front>assistant=Unresolved", "{variable} of {image}");
+            assert_eq!(listed(&page), "", "{variable} of {image}");
+        }
     }
 }
 
