@@ -63,8 +63,8 @@ pub fn run(args: &[&str], env: OpensslEnv<'_>) -> Result<Made, OpensslError> {
         "base64" => base64(&mut call),
         "version" => call.put("out", "OpenSSL 3.5.1 1 Jul 2025\n".into()),
         _ => Err(
-            "openssl: here it has genrsa, genpkey, ecparam, req, x509, verify, s_client, rand, \
-                  base64 and version\n"
+            "openssl: the simulator supports only genrsa, genpkey, ecparam, req, x509, verify, \
+                  s_client, rand, base64 and version\n"
                 .into(),
         ),
     }?;

@@ -49,6 +49,14 @@ const NO_REPLICAS: &str =
 /// The comment that `redis-cli info` shows below the number of replicas.
 const UNCOUNTED: &str = "# orrery: the simulated server doesn't count its replicas";
 
+/// Common commands of Redis that the simulator lacks.
+const UNSIMULATED: &str = "bitcount blmove brpoplpush copy eval evalsha expireat geoadd geodist \
+    geosearch getbit getex getrange hincrbyfloat hscan hsetnx incrbyfloat linsert lmove lpos lset \
+    pexpire pfadd pfcount psetex psubscribe pttl randomkey rename script sdiff setbit setrange sinter \
+    smove sort srandmember sscan subscribe sunion xack xadd xgroup xlen xrange xread xreadgroup zcount \
+    zpopmax zpopmin zrangebyscore zrank zremrangebyscore zrevrange zrevrangebyscore zrevrank zscan";
+const UNSIMULATED_NOTE: &str = "(orrery: Redis has this command, but the simulator doesn't)";
+
 /// The commands that change keys.
 const WRITES: &str = "append blpop brpop decr decrby del expire flushall flushdb getdel getset hdel \
     hincrby hmset hset incr incrby lpop lpush lrem ltrim mset persist rpop rpoplpush rpush sadd set setex \
@@ -387,10 +395,7 @@ impl Instance<'_> {
     /// Runs a command for one type of value, whose key is the first argument.
     fn run_on_value(&mut self, name: &str, args: &[String]) -> Reply {
         let Some((kind, args_min)) = shape(name) else {
-            let quoted: String = args.iter().map(|arg| format!("'{arg}' ")).collect();
-            return Reply::Error(format!(
-                "ERR unknown command '{name}', with args beginning with: {quoted}"
-            ));
+            return unknown_command(name, args);
         };
         let Some((key, args)) = args.split_first().filter(|_| args.len() >= args_min) else {
             return too_few_arguments(name);
@@ -434,6 +439,13 @@ fn too_few_arguments(name: &str) -> Reply {
 
 fn arg_or(args: &[String], other: &'static str) -> Reply {
     args.first().map_or(Reply::Status(other), |text| Reply::Text(Some(text.clone())))
+}
+
+/// Returns Redis's error for an unknown command, which clients test for, and says if Redis has the command.
+fn unknown_command(name: &str, args: &[String]) -> Reply {
+    let quoted: String = args.iter().map(|arg| format!("'{arg}' ")).collect();
+    let note = if is_among(name, UNSIMULATED) { UNSIMULATED_NOTE } else { "" };
+    Reply::Error(format!("ERR unknown command '{name}', with args beginning with: {quoted}{note}"))
 }
 
 /// Returns the value type that a command operates on and its minimum number of arguments.

@@ -62,6 +62,11 @@ fn redis_stores_strings_lists_sets_and_hashes() {
     );
     run(&["rpush a 1 2", "rpoplpush a b", "lrange b 0 -1"], "1) \"2\"\n");
     run(&["fly"], "(error) ERR unknown command 'fly', with args beginning with: \n");
+    run(
+        &["xlen a"],
+        "(error) ERR unknown command 'xlen', with args beginning with: 'a' (orrery: Redis has this \
+         command, but the simulator doesn't)\n",
+    );
     check(DbProtocol::Keys, "", false, &["set a 1", "get a"], "1\n");
 }
 

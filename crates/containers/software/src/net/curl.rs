@@ -18,7 +18,8 @@ use super::http_client::{HttpUrl, TimeLimits, request};
 use super::*;
 use body::Body;
 
-/// The options from `--compressed` on can't change a result in the simulator.
+/// The options from `--compressed` on are ignored. Of those, only a client certificate could change a
+/// result: without it, the API server sees an anonymous user.
 const OPTIONS: &str = "o:=output O=remote-name w:=write-out H:=header X:=request d:=data --data-raw: --data-binary: \
     --data-urlencode: --json: T:=upload-file F:=form m:=max-time --connect-timeout: A:=user-agent u:=user b:=cookie \
     e:=referer --retry: --retry-delay: --retry-connrefused --retry-all-errors --resolve: --cacert: k=insecure --url: \
@@ -168,6 +169,9 @@ pub(super) fn start(
             curl.unusable_ca_file =
                 (!has("k") && lacks_bundle(value, files)).then(|| value.to_string());
             curl.set(option, value);
+        } else if option == "b" && !value.is_empty() && !value.contains('=') {
+            let usage = "curl: cookie files aren't simulated, so use -b NAME=VALUE\n";
+            return Err(Output::not_simulated(usage, 2));
         } else if option == "interface" {
             curl.source = Some(bind(value, invocation.from)?);
         } else if let ("url-query", Some(encoded)) = (option.as_str(), value.strip_prefix('+')) {
