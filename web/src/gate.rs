@@ -1,4 +1,4 @@
-//! The one gate for everything that leaves the browser.
+//! The one gate for the page's exports.
 //!
 //! The clipboard, downloads and QR codes accept only a [`Cleared`] text. [`use_gate`] and [`pass`]
 //! return one after the worker has reviewed the export and, if it has likely credentials, the user

@@ -4,6 +4,7 @@
 //! Known deviations:
 //! - It runs in the controller manager, and ServiceLB creates no `svclb` Pods.
 //! - Of two Services with the same port, the older one gets the address and the other stays pending.
+//!   If both were created in the same second, their names can decide.
 
 use std::sync::Arc;
 

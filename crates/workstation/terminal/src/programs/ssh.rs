@@ -1,7 +1,7 @@
 //! `ssh` and `scp`. A session on a node is a shell whose root directory is the node's filesystem.
 //!
 //! Known deviations:
-//! - Every node accepts root without a key, and has all of the terminal's tools and its kubeconfig.
+//! - Every node accepts root without a key, and has most of the terminal's tools and its kubeconfig.
 //! - A session outlives its node's power, although the node's own tools then fail.
 
 use std::sync::Arc;
