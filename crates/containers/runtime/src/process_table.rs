@@ -25,6 +25,7 @@ use super::rootfs::System;
 use super::streams::Streams;
 use crate::resolve::ImageContext;
 use crate::resolve::tools::may_be_installed;
+use crate::resolve::unknown::SERVER;
 
 /// The command ID of network calls that a server makes, which no shell command waits for.
 pub const NO_COMMAND: u64 = u64::MAX;
@@ -271,7 +272,11 @@ impl ContainerHost<'_> {
             let how = if is_skipped { "doesn't run" } else { "only approximates" };
             self.basis = Some(Basis::Guess(format!("{name}, which the simulator {how}").into()));
         }
-        self.assumed.extend(assumptions);
+
+        // The start of the container has already recorded those of its server.
+        if name != SERVER {
+            self.assumed.extend(assumptions);
+        }
     }
 
     /// Sends the scheduled calls that are due.
