@@ -7,6 +7,7 @@
 mod calls;
 pub mod dependencies;
 mod entries;
+mod found;
 mod graph;
 mod marks;
 pub mod observed;

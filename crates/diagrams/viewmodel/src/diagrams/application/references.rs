@@ -5,13 +5,14 @@
 
 use std::rc::Rc;
 
-use api::core::v1::{ConfigMap, Container, Pod, PodSpec, Secret};
+use api::core::v1::{ConfigMap, Pod, PodSpec, Secret};
 use api::object::Key;
 use base::{BTreeMap, BTreeSet, HashMap, Str};
 use diagnosis::addresses::{self, Address, Evidence, Setting};
 use diagnosis::verdict::PodState;
 use protocol::model::config::Delivery;
 
+use super::found::FoundAddresses;
 use super::workloads::Workload;
 use crate::diagrams::config::references::{self, Reference};
 use crate::diagrams::config::uses::{self, Use};
@@ -41,8 +42,8 @@ struct Version {
 struct Template {
     /// The references of a Pod that starts now.
     current: Rc<References>,
-    /// The addresses that the template itself contains.
-    written: Vec<Address>,
+    /// What the template itself contains.
+    written: FoundAddresses,
     entries: Vec<Entry>,
 }
 
@@ -108,16 +109,17 @@ impl Template {
             entries.extend(Entry::all(world, spec, &Subject { kind: used.kind, key }));
         }
 
-        let mut written = Vec::new();
+        let mut written = FoundAddresses::default();
         for container in spec.containers.iter().chain(&spec.init_containers) {
-            find_written(container, &mut written);
+            written.add_container(container);
         }
 
-        let mut addresses = written.clone();
+        let mut found = written.clone();
         for entry in &entries {
-            addresses.extend(entry.addresses(&entry.text));
+            entry.add_to(&mut found, &entry.text);
         }
-        Template { current: Rc::new(References { uses, addresses }), written, entries }
+        let current = Rc::new(References { uses, addresses: found.into_addresses() });
+        Template { current, written, entries }
     }
 
     /// Returns the references, with the values that a sample of the workload's Pods has.
@@ -134,14 +136,14 @@ impl Template {
             return self.current.clone();
         }
 
-        let mut addresses = self.written.clone();
+        let mut found = self.written.clone();
         for entry in &self.entries {
             let texts = pods.iter().filter_map(|pod| entry.text_in(cx, pod));
             for text in BTreeSet::from_iter(texts).iter() {
-                addresses.extend(entry.addresses(text));
+                entry.add_to(&mut found, text);
             }
         }
-        Rc::new(References { uses: self.current.uses.clone(), addresses })
+        Rc::new(References { uses: self.current.uses.clone(), addresses: found.into_addresses() })
     }
 }
 
@@ -175,20 +177,23 @@ impl Entry {
         }
     }
 
-    /// Returns the addresses in a value that the entry has, or once had.
-    fn addresses(&self, text: &Str) -> Vec<Address> {
-        let Reference { container, name, .. } = &self.reference;
-        let mut found = self.parse(text);
+    /// Adds the addresses or the port in a value that the entry has, or once had.
+    fn add_to(&self, found: &mut FoundAddresses, text: &Str) {
+        let Reference { container, name, delivery, .. } = &self.reference;
+        let setting = |is_outdated| {
+            Some(Setting { container: container.clone(), name: name.as_str().into(), is_outdated })
+        };
         let current = (*text != self.text).then(|| self.parse(&self.text));
 
-        for address in &mut found {
+        for address in self.parse(text) {
             let is_same =
                 |other: &Address| other.host == address.host && other.port == address.port;
             let is_outdated = current.as_ref().is_some_and(|all| !all.iter().any(is_same));
-            let container = container.clone();
-            address.setting = Some(Setting { container, name: name.as_str().into(), is_outdated });
+            found.add_address(container, Address { setting: setting(is_outdated), ..address });
         }
-        found
+        if *delivery == Delivery::Variable {
+            found.add_port(container, name, text, setting(current.is_some()));
+        }
     }
 
     fn parse(&self, text: &str) -> Vec<Address> {
@@ -207,15 +212,4 @@ impl Entry {
         }
         found
     }
-}
-
-/// Appends the addresses in a container's literal variables and its command line.
-fn find_written(container: &Container, found: &mut Vec<Address>) {
-    for variable in &container.env {
-        addresses::find(&variable.name, &variable.value, &variable.name, found);
-    }
-
-    let words = container.command.iter().chain(&container.args).map(Str::as_str);
-    let line = words.collect::<Vec<_>>().join(" ");
-    addresses::find("", &line, &base::lit!("command"), found);
 }

@@ -238,6 +238,34 @@ fn a_call_that_an_images_description_declares_is_no_guess() {
     assert!(listed(&page).contains("from CURRENCY_SERVICE_ADDR."), "{}", listed(&page));
 }
 
+#[test]
+fn a_port_in_a_variable_of_its_own_counts_before_any_request() {
+    let mut page = library();
+    let configure = |port: u16| {
+        let data = format!("{{LOANS_HOST: loans, LOANS_PORT: \"{port}\"}}");
+        apply(&format!(
+            "{{apiVersion: v1, kind: ConfigMap, metadata: {{name: env}}, data: {data}}}"
+        ))
+    };
+    page.run(&configure(81)).unwrap();
+    page.run("kubectl create deployment front --image=example.com/team/front:1").unwrap();
+    page.run("kubectl set env deployment/front --from=configmap/env").unwrap();
+    page.until(page.at + Duration::secs(15));
+    assert_eq!(calls(&page, CallStatus::is_failing), "front>loans=WrongPort");
+    assert!(listed(&page).contains("loans:81, from LOANS_HOST:LOANS_PORT."), "{}", listed(&page));
+
+    let notes = page.problems.assumptions.iter().filter(|it| it.text.contains("doesn't run"));
+    assert_eq!(notes.filter(|it| it.object == "Deployment front").count(), 1);
+
+    page.run(&configure(80)).unwrap();
+    page.until(page.at + Duration::secs(2));
+    assert!(listed(&page).contains("so restart the Pod."), "{}", listed(&page));
+
+    page.run("kubectl rollout restart deployment front").unwrap();
+    page.until(page.at + Duration::secs(15));
+    assert_eq!(listed(&page), "");
+}
+
 #[track_caller]
 fn check_cause(delivery: &str, want: &str) {
     let mut page = library_with_nginx(delivery, WRONG);

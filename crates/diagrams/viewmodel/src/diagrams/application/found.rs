@@ -1,0 +1,87 @@
+//! Collects the addresses of a Pod's containers, and completes a variable such as `DB_HOST` with the
+//! port in `DB_PORT`.
+
+use api::core::v1::Container;
+use base::Str;
+use diagnosis::addresses::{self, Address, Setting};
+
+/// The addresses and ports that have been found so far.
+#[derive(Clone, Default)]
+pub struct FoundAddresses {
+    /// Each address with the name of its container.
+    addresses: Vec<(Str, Address)>,
+    ports: Vec<PortVariable>,
+}
+
+/// An environment variable that has a port, and whose name ends with `PORT`.
+#[derive(Clone)]
+struct PortVariable {
+    container: Str,
+    /// The name without that ending.
+    prefix: String,
+    port: u16,
+    setting: Option<Setting>,
+}
+
+impl FoundAddresses {
+    /// Adds what a container's literal variables and its command line contain.
+    pub fn add_container(&mut self, container: &Container) {
+        let mut found = Vec::new();
+        for variable in &container.env {
+            addresses::find(&variable.name, &variable.value, &variable.name, &mut found);
+            self.add_port(&container.name, &variable.name, &variable.value, None);
+        }
+
+        let words = container.command.iter().chain(&container.args).map(Str::as_str);
+        let line = words.collect::<Vec<_>>().join(" ");
+        addresses::find("", &line, &base::lit!("command"), &mut found);
+
+        for address in found {
+            self.add_address(&container.name, address);
+        }
+    }
+
+    pub fn add_address(&mut self, container: &Str, address: Address) {
+        self.addresses.push((container.clone(), address));
+    }
+
+    /// Adds an environment variable, if it has a port. `PORT` itself is the one that a server listens on.
+    pub fn add_port(&mut self, container: &Str, name: &str, text: &str, setting: Option<Setting>) {
+        if let Some(prefix) = name.strip_suffix("PORT")
+            && !prefix.is_empty()
+            && let Ok(port) = text.parse()
+        {
+            let container = container.clone();
+            self.ports.push(PortVariable { container, prefix: prefix.into(), port, setting });
+        }
+    }
+
+    /// Returns the addresses. A host is repeated if its Pods have different ports for it.
+    pub fn into_addresses(self) -> Vec<Address> {
+        let mut all = Vec::new();
+        for (container, address) in self.addresses {
+            let count = all.len();
+            let ports = self.ports.iter().filter(|it| it.container == container);
+            all.extend(ports.filter_map(|variable| variable.complete(&address)));
+            if all.len() == count {
+                all.push(address);
+            }
+        }
+        all
+    }
+}
+
+impl PortVariable {
+    /// Returns an address with this port, if it's the host that belongs to it.
+    fn complete(&self, host: &Address) -> Option<Address> {
+        if host.port.is_some() || host.source.strip_suffix("HOST")? != self.prefix {
+            return None;
+        }
+
+        // The outdated one of the two says why a correction has had no effect.
+        let settings = [&host.setting, &self.setting].into_iter().flatten();
+        let setting = settings.min_by_key(|it| !it.is_outdated).cloned();
+        let source = format!("{}:{}PORT", host.source, self.prefix).into();
+        Some(Address { port: Some(self.port), source, setting, ..host.clone() })
+    }
+}
