@@ -131,27 +131,43 @@ impl Views {
     /// Records a network request sent by a Pod.
     pub fn request(&mut self, now: Instant, from: &Key, trace: &Trace) {
         let Some(proxied) = trace.split_at_proxies() else {
-            return self.direct_request(now, from, trace);
+            return self.call(now, from, trace);
         };
-        self.direct_request(now, from, &proxied.own);
+        self.call(now, from, &proxied.own);
         self.forwarded_requests(now, &proxied);
+    }
+
+    /// Records a request that the user sent through a Pod, whose workload doesn't make that call.
+    pub fn request_of_user(&mut self, now: Instant, from: &Key, trace: &Trace) {
+        let proxied = trace.split_at_proxies();
+        let own = proxied.as_ref().map_or(trace, |proxied| &proxied.own);
+
+        self.direct_request(now, from, self.service_asked(own), own);
+        if let Some(proxied) = &proxied {
+            self.forwarded_requests(now, proxied);
+        }
     }
 
     /// Records each request that a Pod has forwarded as one of that Pod's own.
     fn forwarded_requests(&mut self, now: Instant, proxied: &Proxied) {
         for (proxy, trace) in &proxied.forwarded {
             if let Some((namespace, name)) = proxy.pod.clone() {
-                self.direct_request(now, &Key::new(namespace, name), trace);
+                self.call(now, &Key::new(namespace, name), trace);
             }
         }
     }
 
-    /// Records a Pod's request that no other Pod has forwarded.
-    fn direct_request(&mut self, now: Instant, from: &Key, trace: &Trace) {
-        self.now = now;
-        self.traffic.note_refusal(now, Some(from), trace);
+    /// Like [`Self::direct_request`], for a request that the Application map draws as a call.
+    fn call(&mut self, now: Instant, from: &Key, trace: &Trace) {
         let service = self.service_asked(trace);
         self.traffic.calls.note(&self.world, now, from, service.as_ref(), trace);
+        self.direct_request(now, from, service, trace);
+    }
+
+    /// Records a Pod's request that no other Pod has forwarded. `service` is the one that it was sent to.
+    fn direct_request(&mut self, now: Instant, from: &Key, service: Option<Key>, trace: &Trace) {
+        self.now = now;
+        self.traffic.note_refusal(now, Some(from), trace);
         let Some(service) = service else { return };
 
         let is_answered = matches!(trace.outcome, Outcome::Answered(_));

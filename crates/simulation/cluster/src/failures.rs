@@ -31,6 +31,8 @@ const INTERRUPTED: i32 = 130;
 pub struct FailedRequest {
     /// The client Pod, or `None` for a client on a node or outside the cluster.
     pub from: Option<api::Key>,
+    /// Whether the terminal or the Browser tab sent it, and no program in the client Pod.
+    pub is_from_user: bool,
     /// The name that the client looked up, or empty.
     pub host: Str,
     /// The address that it connected to. After a failed lookup, that of the DNS server.
@@ -57,6 +59,7 @@ impl FailedRequest {
         let (host, address) = destination(trace);
         FailedRequest {
             from: None,
+            is_from_user: false,
             host,
             address,
             since: now,
@@ -128,8 +131,18 @@ pub(crate) struct Failures {
 }
 
 impl Failures {
-    /// Notes the result of a request. `from` is the namespace and name of the client Pod.
+    /// Notes the result of a program's request. `from` is the namespace and name of the client Pod.
     pub fn note_request(&mut self, now: Instant, from: Option<(&Str, &Str)>, trace: &Trace) {
+        self.note_result(now, from, false, trace);
+    }
+
+    fn note_result(
+        &mut self,
+        now: Instant,
+        from: Option<(&Str, &Str)>,
+        is_from_user: bool,
+        trace: &Trace,
+    ) {
         let unresolved = as_unresolved(trace);
         let trace = unresolved.as_ref().unwrap_or(trace);
         let has_failed = has_failed(trace);
@@ -140,7 +153,7 @@ impl Failures {
         self.requests.retain(|failure| now - failure.at < KEPT_FOR);
         let from = from.map(|(namespace, name)| api::Key::new(namespace.clone(), name.clone()));
         if has_failed {
-            self.keep(FailedRequest { from, ..FailedRequest::new(now, trace) });
+            self.keep(FailedRequest { from, is_from_user, ..FailedRequest::new(now, trace) });
         } else {
             self.note_success(trace, &|it| it.from == from && it.api_server_error.is_none());
         }
@@ -154,11 +167,12 @@ impl Failures {
         }
     }
 
-    /// Adds a failure, in place of the last one with the same client and destination. A guessed request
-    /// never replaces one that the program itself has sent.
+    /// Adds a failure, in place of the last one with the same client and destination. The requests of
+    /// a program, the guessed ones and the user's don't replace each other.
     fn keep(&mut self, mut failure: FailedRequest) {
         let previous = self.requests.iter().position(|earlier| {
             earlier.from == failure.from
+                && earlier.is_from_user == failure.is_from_user
                 && earlier.trace.is_guess == failure.trace.is_guess
                 && earlier.api_server_error.is_some() == failure.api_server_error.is_some()
                 && earlier.has_destination(&failure.host, failure.address)
@@ -199,7 +213,8 @@ impl Cluster {
             Origin::Pod(ip) => self.fabric.pod_at(*ip),
             Origin::Node(_) | Origin::Outside(_) => None,
         };
-        self.failures.note_request(self.now, pod.map(|pod| (&pod.namespace, &pod.name)), trace);
+        let from = pod.map(|pod| (&pod.namespace, &pod.name));
+        self.failures.note_result(self.now, from, true, trace);
     }
 
     /// Notes the result of a terminal session, whose last output has been printed.

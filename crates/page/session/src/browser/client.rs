@@ -103,7 +103,7 @@ fn senders(cluster: &Cluster, namespace: &str) -> Vec<Object> {
 }
 
 /// Picks a Pod that no Service selects, since it's probably a client. Failing that, picks one of
-/// the target's own Pods, so that diagrams don't show a call between unrelated workloads.
+/// the target's own Pods, so that the request involves no unrelated workload.
 fn best_pod(cluster: &Cluster, namespace: &str, target: Option<&Service>) -> Option<Key> {
     let services = ClusterSource(cluster).select(Service::INFO, namespace, &Selector::default());
     let rank = |pod: &&Object| {

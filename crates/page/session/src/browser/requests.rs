@@ -102,7 +102,9 @@ impl RecentRequests {
         out.push(Message::Subject(Subject { key, is_request: true }));
 
         match sender(&from).split_once('/') {
-            Some((namespace, pod)) => views.request(at, &api::Key::new(namespace, pod), &trace),
+            Some((namespace, pod)) => {
+                views.request_of_user(at, &api::Key::new(namespace, pod), &trace);
+            }
             None if sender(&from).is_empty() => views.external_request(at, &trace),
             None => {}
         }

@@ -73,14 +73,24 @@ pub fn unexplained_requests(scan: &mut Scan<'_>) {
     lasting.retain(|failure| refusals::is_unrepaired(cluster, failure));
 
     // The oldest failure stays the same while several clients take turns.
-    let found =
-        lasting.into_iter().filter_map(|it| Some((it, scan.get::<Pod>(it.from.as_ref()?)?)));
-    let oldest = found.min_by_key(|(it, _)| (it.since, it.from.clone()));
-    let Some((failure, pod)) = oldest else { return };
-    let client = top_controller(cluster, pod.clone());
+    let found = lasting.into_iter().filter_map(|failure| {
+        let pod = scan.get::<Pod>(failure.from.as_ref()?)?;
+
+        // The user's request says nothing about the Pod that it was sent through.
+        if failure.is_from_user {
+            let server = requests::pod_at(cluster, failure.trace.place.as_ref()?)?;
+            return Some((failure, pod, server));
+        }
+        Some((failure, pod.clone(), pod))
+    });
+    let oldest = found.min_by_key(|(it, ..)| (it.since, it.from.clone()));
+    let Some((failure, pod, affected)) = oldest else { return };
+    let client = top_controller(cluster, affected);
 
     // The map reports the same call while it remembers it, so both must give the same problem.
-    if let Some(service) = missing_service(cluster, failure) {
+    if !failure.is_from_user
+        && let Some(service) = missing_service(cluster, failure)
+    {
         let mut writes = cluster.server().writes().take(WRITES_MAX);
         let deletion = writes.find(|write| write.kind == Service::INFO && write.key == service);
         let call = Call {

@@ -96,6 +96,24 @@ fn a_broken_call_names_its_cause() {
 }
 
 #[test]
+fn a_request_of_the_browser_tab_is_no_call_of_the_pod_that_sends_it() {
+    let mut page = library();
+    page.run("kubectl run idle --image=busybox -- sleep infinity").unwrap();
+    page.until(page.at + Duration::secs(10));
+
+    for url in ["http://loans", "http://lons", "http://loans:81"].repeat(2) {
+        page.send(protocol::Command::Browser(protocol::BrowserCommand::Open(url.into())));
+        let cluster = page.host.run().unwrap().cluster();
+        let clients = Vec::from_iter(cluster.failed_requests().filter_map(|it| it.from.clone()));
+        assert!(url == "http://loans" || clients.iter().any(|pod| pod.name == "idle"), "{url}");
+
+        page.until(page.at + Duration::secs(12));
+        assert!(!calls(&page, |_| true).contains("idle>"), "{}", calls(&page, |_| true));
+        assert_eq!(page.problems.total, 0, "{:?}", page.problems);
+    }
+}
+
+#[test]
 fn two_swapped_letters_are_a_typo_even_in_a_short_name() {
     let mut page = library();
     page.run("kubectl create service externalname web --external-name=example.com").unwrap();
