@@ -5,7 +5,7 @@ use api::core::v1::Container;
 use base::Str;
 use diagnosis::addresses::{self, Address, Setting};
 
-/// The addresses and ports that have been found so far.
+/// The addresses and ports that have been found in one Pod.
 #[derive(Clone, Default)]
 pub struct FoundAddresses {
     /// Each address with the name of its container.
@@ -56,29 +56,24 @@ impl FoundAddresses {
         }
     }
 
-    /// Returns the addresses. A host is repeated if its Pods have different ports for it.
+    /// Returns the addresses, with the ports that belong to them.
     pub fn into_addresses(self) -> Vec<Address> {
-        let mut all = Vec::new();
-        for (container, address) in self.addresses {
-            let count = all.len();
-            let ports = self.ports.iter().filter(|it| it.container == container);
-            all.extend(ports.filter_map(|variable| variable.complete(&address)));
-            if all.len() == count {
-                all.push(address);
-            }
-        }
-        all
+        let completed = self.addresses.into_iter().map(|(container, address)| {
+            let mut ports = self.ports.iter().filter(|it| it.container == container);
+            ports.find_map(|variable| variable.complete(&address)).unwrap_or(address)
+        });
+        completed.collect()
     }
 }
 
 impl PortVariable {
-    /// Returns an address with this port, if it's the host that belongs to it.
+    /// Adds this port to an address. Returns `None` unless the address is from the matching `HOST` variable.
     fn complete(&self, host: &Address) -> Option<Address> {
         if host.port.is_some() || host.source.strip_suffix("HOST")? != self.prefix {
             return None;
         }
 
-        // The outdated one of the two says why a correction has had no effect.
+        // Prefer an outdated setting, because it explains why the Pod needs a restart.
         let settings = [&host.setting, &self.setting].into_iter().flatten();
         let setting = settings.min_by_key(|it| !it.is_outdated).cloned();
         let source = format!("{}:{}PORT", host.source, self.prefix).into();

@@ -42,7 +42,7 @@ struct Version {
 struct Template {
     /// The references of a Pod that starts now.
     current: Rc<References>,
-    /// What the template itself contains.
+    /// The addresses and ports in the template itself.
     written: FoundAddresses,
     entries: Vec<Entry>,
 }
@@ -136,14 +136,25 @@ impl Template {
             return self.current.clone();
         }
 
-        let mut found = self.written.clone();
-        for entry in &self.entries {
-            let texts = pods.iter().filter_map(|pod| entry.text_in(cx, pod));
-            for text in BTreeSet::from_iter(texts).iter() {
-                entry.add_to(&mut found, text);
+        // A host belongs with the port of the same Pod, so each set of values is read on its own.
+        let texts_of =
+            |pod: &&Pod| Vec::from_iter(self.entries.iter().map(|it| it.text_in(cx, pod)));
+        let mut addresses = Vec::new();
+        for texts in BTreeSet::from_iter(pods.iter().map(texts_of)).iter() {
+            let mut found = self.written.clone();
+            for (entry, text) in self.entries.iter().zip(texts) {
+                if let Some(text) = text {
+                    entry.add_to(&mut found, text);
+                }
+            }
+
+            for address in found.into_addresses() {
+                if !addresses.contains(&address) {
+                    addresses.push(address);
+                }
             }
         }
-        Rc::new(References { uses: self.current.uses.clone(), addresses: found.into_addresses() })
+        Rc::new(References { uses: self.current.uses.clone(), addresses })
     }
 }
 

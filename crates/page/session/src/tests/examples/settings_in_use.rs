@@ -266,6 +266,31 @@ fn a_port_in_a_variable_of_its_own_counts_before_any_request() {
     assert_eq!(listed(&page), "");
 }
 
+#[test]
+fn a_host_isnt_combined_with_the_port_of_another_pod() {
+    let mut page = library();
+    let configure = |host: &str, port: u16| {
+        let data = format!("{{API_HOST: {host}, API_PORT: \"{port}\"}}");
+        apply(&format!(
+            "{{apiVersion: v1, kind: ConfigMap, metadata: {{name: env}}, data: {data}}}"
+        ))
+    };
+    page.run("kubectl create deployment lending --image=nginx").unwrap();
+    page.run("kubectl expose deployment lending --port=81 --target-port=80").unwrap();
+    page.run(&configure("loans", 80)).unwrap();
+    page.run("kubectl create deployment front --image=busybox -- sleep infinity").unwrap();
+    page.run("kubectl set env deployment/front --from=configmap/env").unwrap();
+    page.until(page.at + Duration::secs(60));
+
+    page.run(&configure("lending", 81)).unwrap();
+    page.run("kubectl scale deployment front --replicas=2").unwrap();
+    page.until(page.at + Duration::secs(15));
+
+    let all = calls(&page, |_| true);
+    assert!(all.contains("front>lending") && all.contains("front>loans"), "{all}");
+    assert!(!all.contains("=WrongPort"), "{all}");
+}
+
 #[track_caller]
 fn check_cause(delivery: &str, want: &str) {
     let mut page = library_with_nginx(delivery, WRONG);
