@@ -273,7 +273,7 @@ impl ContainerHost<'_> {
             self.basis = Some(Basis::Guess(format!("{name}, which the simulator {how}").into()));
         }
 
-        // The start of the container has already recorded those of its server.
+        // The server's assumptions were already recorded when the container started.
         if name != SERVER {
             self.assumed.extend(assumptions);
         }

@@ -31,7 +31,7 @@ const INTERRUPTED: i32 = 130;
 pub struct FailedRequest {
     /// The client Pod, or `None` for a client on a node or outside the cluster.
     pub from: Option<api::Key>,
-    /// Whether the terminal or the Browser tab sent it, and no program in the client Pod.
+    /// Whether the terminal or the Browser tab sent it, rather than a program in the client Pod.
     pub is_from_user: bool,
     /// The name that the client looked up, or empty.
     pub host: Str,
@@ -167,8 +167,8 @@ impl Failures {
         }
     }
 
-    /// Adds a failure, in place of the last one with the same client and destination. The requests of
-    /// a program, the guessed ones and the user's don't replace each other.
+    /// Adds a failure, in place of the last one with the same client and destination. A program's
+    /// requests, guessed requests and the user's requests are kept separately.
     fn keep(&mut self, mut failure: FailedRequest) {
         let previous = self.requests.iter().position(|earlier| {
             earlier.from == failure.from

@@ -96,7 +96,7 @@ fn a_broken_call_names_its_cause() {
 }
 
 #[test]
-fn a_request_of_the_browser_tab_is_no_call_of_the_pod_that_sends_it() {
+fn a_request_from_the_browser_tab_isnt_attributed_to_its_client_pod() {
     let mut page = library();
     page.run("kubectl run idle --image=busybox -- sleep infinity").unwrap();
     page.until(page.at + Duration::secs(10));
