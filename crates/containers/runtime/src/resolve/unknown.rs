@@ -280,8 +280,9 @@ fn calls(env: &Env) -> Vec<String> {
         }
         let words = format!("{scheme} {name} {host}").to_lowercase();
         let usual = default_port(&words);
-        let companion =
-            name.strip_suffix("HOST").and_then(|start| env.get(format!("{start}PORT").as_str()));
+        // `DB_PORT` belongs to `DB_HOST`, but `PORT` itself is the one that a server listens on.
+        let prefix = name.strip_suffix("HOST").filter(|prefix| !prefix.is_empty());
+        let companion = prefix.and_then(|prefix| env.get(format!("{prefix}PORT").as_str()));
         let port = port.parse().ok().or_else(|| companion?.parse().ok()).or(usual);
         let Some(port) = port.filter(|port| *port >= 80) else { continue };
         all.push(match scheme {
@@ -322,6 +323,12 @@ mod tests {
             &[("CART_ADDR", "cart.shop.svc.cluster.local:7070")],
             "reach --guess cart.shop.svc.cluster.local 7070\n",
         );
+    }
+
+    #[test]
+    fn a_servers_own_port_is_not_the_port_of_a_call() {
+        check(&[("HOST", "shop"), ("PORT", "3000")], "");
+        check(&[("HOST", "redis"), ("PORT", "3000")], "reach --guess redis 6379\n");
     }
 
     #[test]
