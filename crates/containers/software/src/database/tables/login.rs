@@ -6,6 +6,7 @@
 //!   simulated as such a connection. For `psql`, that is an assumption.
 //! - Bitnami's PostgreSQL trusts local clients unless its settings have `local-auth`, as those of the
 //!   stand-in chart do. A login that relies on that is an assumption.
+//! - A password in a file, as with `POSTGRES_PASSWORD_FILE`, isn't checked, which is an assumption.
 //! - MySQL's entrypoint exits if `MYSQL_DATABASE` ends in a line break. Here, the server starts without
 //!   that database, as the real one does after a restart.
 
@@ -27,8 +28,21 @@ const NO_SUCH_USER: u32 = 1449;
 const LOCAL_LOGIN: &str = "the simulated server accepted a local login without the right password. \
     Bitnami's real image refuses that.";
 
+const PASSWORD_FILE: &str = "the simulated server doesn't read a password from a file, so it \
+    accepted a login without checking it.";
+
 /// psql's own error if the server asks for a password and it has none.
 pub const NO_PASSWORD: &str = "fe_sendauth: no password supplied";
+
+/// The passwords with which a user can log in.
+#[derive(PartialEq)]
+enum Accepted {
+    Only(String),
+    /// The server asks for no password, or the simulator doesn't know it.
+    Any,
+    /// The user doesn't exist.
+    Nothing,
+}
 
 impl Session<'_, '_> {
     /// Checks the user, the password and the database. The client's error and the server's log are
@@ -41,6 +55,9 @@ impl Session<'_, '_> {
             let is_bitnami = self.cx.subject.image.contains("bitnami");
             if is_bitnami && self.is_trusted() && !self.accepts(&question.password) {
                 self.cx.assume(LOCAL_LOGIN);
+            }
+            if self.has_password_file() && !self.is_trusted() && self.accepted() == Accepted::Any {
+                self.cx.assume(PASSWORD_FILE);
             }
             return Ok(());
         };
@@ -155,25 +172,46 @@ impl Session<'_, '_> {
 
     /// Returns whether the real server has no other users. A script or a file could name some.
     fn knows_all_users(&self) -> bool {
-        let names_file = |name: &Str| name.contains("_USER") && name.ends_with("_FILE");
         self.store.setting("user").any(|name| !name.is_empty() && !name.contains(' '))
             && !self.has_skipped_setup()
-            && !self.cx.subject.env.iter().any(|(name, _)| names_file(name))
+            && !self.has_user_file()
+    }
+
+    /// Returns whether a variable such as `MYSQL_USER_FILE` names a file with a user's name.
+    fn has_user_file(&self) -> bool {
+        let names_file = |name: &Str| name.contains("_USER") && name.ends_with("_FILE");
+        self.cx.subject.env.iter().any(|(name, _)| names_file(name))
+    }
+
+    /// Returns whether a variable such as `MYSQL_PASSWORD_FILE` names a file with this user's password.
+    fn has_password_file(&self) -> bool {
+        let is_root = self.mysql && self.user == "root";
+        let names_file =
+            |name: &Str| name.ends_with("_PASSWORD_FILE") && name.contains("_ROOT_") == is_root;
+        self.cx.subject.env.iter().any(|(name, _)| names_file(name))
     }
 
     /// Returns whether the user exists, and has this password.
     fn accepts(&self, password: &str) -> bool {
+        match self.accepted() {
+            Accepted::Only(expected) => expected == password,
+            Accepted::Any => true,
+            Accepted::Nothing => false,
+        }
+    }
+
+    fn accepted(&self) -> Accepted {
         let users = self.cx.files.read(&self.data_file(USERS_FILE)).unwrap_or_default();
         let prefix = escape(&self.user) + "\t";
         if let Some(expected) = users.lines().rev().find_map(|line| line.strip_prefix(&prefix)) {
-            return unescape(expected) == password;
+            return Accepted::Only(unescape(expected));
         }
 
         let mut is_admin = self.mysql && self.user == "root";
         for line in self.store.setting("user") {
             match line.split_once(' ') {
                 Some((name, expected)) if name == self.user && !is_admin => {
-                    return expected == password;
+                    return Accepted::Only(expected.into());
                 }
                 _ => is_admin |= !self.mysql && line == self.user,
             }
@@ -181,10 +219,12 @@ impl Session<'_, '_> {
 
         // Without a password in the environment, it comes from a file, or the server asks for none.
         let expected = self.store.setting("password").find(|word| !word.is_empty());
+        let may_exist = self.has_user_file() || self.configured_users().any(|it| it == self.user);
         match expected {
-            Some(expected) if is_admin => expected == password,
-            None if is_admin || !self.mysql => true,
-            _ => self.has_skipped_setup(),
+            Some(expected) if is_admin => Accepted::Only(expected.into()),
+            None if is_admin || !self.mysql => Accepted::Any,
+            _ if self.has_skipped_setup() || may_exist && self.has_password_file() => Accepted::Any,
+            _ => Accepted::Nothing,
         }
     }
 
