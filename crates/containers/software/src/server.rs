@@ -587,7 +587,7 @@ pub(super) fn typed(status: u16, body: Str) -> HttpResponse {
     };
     let mut response = HttpResponse::new(status, body);
     response.headers.push((base::lit!("Content-Type"), kind));
-    if matches!(status, 301 | 302 | 307 | 308) && !response.body.is_empty() {
+    if matches!(status, 301..=303 | 307 | 308) && !response.body.is_empty() {
         let body = response.body.trim();
         let link = body.strip_prefix("<a href=\"").and_then(|rest| rest.split('"').next());
         let location = Str::from(link.unwrap_or(body));
@@ -609,4 +609,16 @@ pub struct Requests<'a> {
     pub payload: &'a Payload,
     /// The number of requests.
     pub count: u32,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_redirect_has_its_body_as_the_location() {
+        let location = (Str::from("Location"), Str::from("/new"));
+        let redirects = |status: &u16| typed(*status, "/new".into()).headers.contains(&location);
+        assert_eq!(Vec::from_iter((200..600).filter(redirects)), [301, 302, 303, 307, 308]);
+    }
 }
