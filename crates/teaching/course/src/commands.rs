@@ -10,7 +10,7 @@ use terminal::paste::{self, Open};
 
 pub use placeholder::{has_placeholder, named_placeholders};
 pub use transcript::Transcript;
-pub(crate) use transcript::{is_output, strip_prompt};
+pub(crate) use transcript::{is_command_after_hash, is_output, strip_prompt};
 
 use crate::files::{has_extension, is_among, is_yaml};
 

@@ -237,7 +237,7 @@ fn comment_on(command: &str, script: &str) -> Option<String> {
     let above = lines.windows(2).find(|pair| pair[1] == first_line)?[0];
 
     let comment = above.strip_prefix("# ")?.trim();
-    (!commands::is_command(comment)).then(|| comment.into())
+    (!commands::is_command_after_hash(comment)).then(|| comment.into())
 }
 
 /// Returns the commands and files of a text, without those that are collapsed, such as a solution.

@@ -60,7 +60,7 @@ impl Transcript {
             }
 
             let after_root =
-                line.strip_prefix("# ").filter(|rest| is_by_root && is_root_command(rest));
+                line.strip_prefix("# ").filter(|rest| is_by_root && is_command_after_hash(rest));
             let prompted = strip_prompt(line).or(after_root);
             has_prompts |= prompted.is_some();
 
@@ -166,9 +166,11 @@ fn is_redirection(line: &str) -> bool {
     matches!(line.split(' ').collect::<Vec<_>>()[..], [">", file] if crate::files::is_yaml(file))
 }
 
+/// Returns whether the text after a `#` is a command.
+///
 /// Many programs are also English words, so a comment such as "# watch the Pods" isn't a command.
 /// Neither is a label such as "# docker-compose file".
-fn is_root_command(line: &str) -> bool {
+pub(crate) fn is_command_after_hash(line: &str) -> bool {
     let program = line.split(' ').next().unwrap_or_default();
     is_among(program, "kubectl helm kubeadm docker minikube curl")
         || is_command(line) && line.contains(['/', '-']) && !line.ends_with(" file")

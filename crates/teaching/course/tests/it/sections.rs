@@ -428,6 +428,7 @@ fn a_comment_above_a_command_is_its_sentence() {
     let block =
         "```sh\n# List the Pods\nkubectl get pods\n# kubectl top nodes\nkubectl get nodes\n```";
     check_presses(&[block], &["List the Pods", "kubectl get nodes"]);
+    check_presses(&["```sh\n# watch the Pods\nkubectl get pods\n```"], &["watch the Pods"]);
 }
 
 #[test]
