@@ -4,7 +4,7 @@
 //!
 //! Known deviations:
 //! - A process uses 1 millicore when idle, plus the cost of its requests and loops. Memory usage is
-//!   a constant of its image, except for Node.js programs.
+//!   a constant of its image, plus what its scripts and Node.js programs hold.
 
 use api::usage::Usage;
 use base::{Duration, Instant, Str};

@@ -24,8 +24,8 @@ pub struct Args {
     /// Print every command with its output.
     #[arg(long, conflicts_with = "json")]
     transcript: bool,
-    /// Take the exit code from the verdicts, for CI: 1 only if a chapter has the verdict "fails", or if
-    /// a part of the course exceeds a limit.
+    /// Take the exit code from the verdicts, for CI: 1 only if a chapter has the verdict "fails", a
+    /// scene can't be played, or a part of the course exceeds a limit.
     #[arg(long, conflicts_with = "starter")]
     verdicts: bool,
 }
