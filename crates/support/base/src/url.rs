@@ -83,6 +83,13 @@ impl<'a> Url<'a> {
     }
 }
 
+/// Returns the name of the environment variable that has the port for a host variable, such as
+/// `DB_PORT` for `DB_HOST`. `HOST` itself has none, because a server listens on `PORT`.
+pub fn port_variable(host_variable: &str) -> Option<String> {
+    let prefix = host_variable.strip_suffix("HOST").filter(|prefix| !prefix.is_empty())?;
+    Some(format!("{prefix}PORT"))
+}
+
 /// Splits off the scheme. A `://` in the path or query, as in `web/?next=http://a`, doesn't count.
 pub fn split_scheme(text: &str) -> (Option<&str>, &str) {
     match text.split_once("://") {

@@ -280,9 +280,7 @@ fn calls(env: &Env) -> Vec<String> {
         }
         let words = format!("{scheme} {name} {host}").to_lowercase();
         let usual = default_port(&words);
-        // `DB_PORT` belongs to `DB_HOST`, but `PORT` itself is the one that a server listens on.
-        let prefix = name.strip_suffix("HOST").filter(|prefix| !prefix.is_empty());
-        let companion = prefix.and_then(|prefix| env.get(format!("{prefix}PORT").as_str()));
+        let companion = base::url::port_variable(name).and_then(|name| env.get(name.as_str()));
         let port = port.parse().ok().or_else(|| companion?.parse().ok()).or(usual);
         let Some(port) = port.filter(|port| *port >= 80) else { continue };
         all.push(match scheme {

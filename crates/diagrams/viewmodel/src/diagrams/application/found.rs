@@ -17,8 +17,7 @@ pub struct FoundAddresses {
 #[derive(Clone)]
 struct PortVariable {
     container: Str,
-    /// The name without that ending.
-    prefix: String,
+    name: Str,
     port: u16,
     setting: Option<Setting>,
 }
@@ -45,14 +44,13 @@ impl FoundAddresses {
         self.addresses.push((container.clone(), address));
     }
 
-    /// Adds an environment variable, if it has a port. `PORT` itself is the one that a server listens on.
+    /// Adds an environment variable, if it has a port.
     pub fn add_port(&mut self, container: &Str, name: &str, text: &str, setting: Option<Setting>) {
-        if let Some(prefix) = name.strip_suffix("PORT")
-            && !prefix.is_empty()
+        if name.ends_with("PORT")
             && let Ok(port) = text.parse()
         {
             let container = container.clone();
-            self.ports.push(PortVariable { container, prefix: prefix.into(), port, setting });
+            self.ports.push(PortVariable { container, name: name.into(), port, setting });
         }
     }
 
@@ -69,14 +67,14 @@ impl FoundAddresses {
 impl PortVariable {
     /// Adds this port to an address. Returns `None` unless the address is from the matching `HOST` variable.
     fn complete(&self, host: &Address) -> Option<Address> {
-        if host.port.is_some() || host.source.strip_suffix("HOST")? != self.prefix {
+        if host.port.is_some() || base::url::port_variable(&host.source)? != self.name.as_str() {
             return None;
         }
 
         // Prefer an outdated setting, because it explains why the Pod needs a restart.
         let settings = [&host.setting, &self.setting].into_iter().flatten();
         let setting = settings.min_by_key(|it| !it.is_outdated).cloned();
-        let source = format!("{}:{}PORT", host.source, self.prefix).into();
+        let source = format!("{}:{}", host.source, self.name).into();
         Some(Address { port: Some(self.port), source, setting, ..host.clone() })
     }
 }
