@@ -219,13 +219,18 @@ impl Session<'_, '_> {
 
         // Without a password in the environment, it comes from a file, or the server asks for none.
         let expected = self.store.setting("password").find(|word| !word.is_empty());
-        let may_exist = self.has_user_file() || self.configured_users().any(|it| it == self.user);
         match expected {
             Some(expected) if is_admin => Accepted::Only(expected.into()),
             None if is_admin || !self.mysql => Accepted::Any,
-            _ if self.has_skipped_setup() || may_exist && self.has_password_file() => Accepted::Any,
+            _ if self.has_skipped_setup() => Accepted::Any,
+            _ if self.has_password_file() && self.may_be_configured() => Accepted::Any,
             _ => Accepted::Nothing,
         }
+    }
+
+    /// Returns whether the environment names this user, or a file that could name it.
+    fn may_be_configured(&self) -> bool {
+        self.has_user_file() || self.configured_users().any(|it| it == self.user)
     }
 
     /// Runs `CREATE USER`, `ALTER USER` or `GRANT … TO`, from the user's name on.
