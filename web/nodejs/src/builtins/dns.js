@@ -69,7 +69,7 @@ function lookupWithCallback(name, ...args) {
 const queries = { resolve, reverse: (address) => query(address, "PTR", "getHostByAddr") };
 for (const [kind, method] of Object.entries(METHODS)) queries[method] = (name) => resolve(name, kind);
 
-// These fail with the simulator's limit. The module's placeholders don't reach `dns.promises`.
+// These fail with a limit that names the record type.
 for (const kind of ["Any", "Caa", "Mx", "Naptr", "Ptr", "Soa"]) {
   queries[`resolve${kind}`] = (name) => resolve(name, kind.toUpperCase());
 }

@@ -59,6 +59,9 @@ export function builtin(specifier) {
   exports = file ? loadBundle(file).default : (links.coreModules[name] ?? ALIASES[name]?.() ?? unsupported(name));
   addPlaceholders(exports, `${name}.`, builtins.exports[name] ?? "");
   loadedBuiltins.set(name, exports);
+
+  // `fs.promises` is the module `fs/promises`, so it needs that module's placeholders too.
+  if (name === "fs" || name === "dns") builtin(`${name}/promises`);
   return exports;
 }
 
